@@ -167,7 +167,8 @@ final class SharedTypes {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
             return state.write(
-                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)), NodeSharedState::nothing);
+                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)),
+                    NodeSharedState::nothing);
         }
 
         @Override

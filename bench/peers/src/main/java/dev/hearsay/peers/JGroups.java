@@ -51,7 +51,8 @@ final class JGroups implements Peer {
 
         @Override
         public void receive(Message message) {
-            witness.heard(new String(message.getArray(), message.getOffset(), message.getLength(), StandardCharsets.UTF_8));
+            witness.heard(
+                    new String(message.getArray(), message.getOffset(), message.getLength(), StandardCharsets.UTF_8));
         }
     }
 }
