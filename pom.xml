@@ -78,6 +78,7 @@
     <!-- Every version of the project stands here, once: first what the code uses, then what builds it. -->
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9.1</asm.version>
+    <async-profiler.version>4.6</async-profiler.version>
     <awaitility.version>4.4.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
     <commonmark.version>0.27.0</commonmark.version>
@@ -499,6 +500,11 @@
         <groupId>com.code-intelligence</groupId>
         <artifactId>jazzer-junit</artifactId>
         <version>${jazzer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.profiler</groupId>
+        <artifactId>async-profiler</artifactId>
+        <version>${async-profiler.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

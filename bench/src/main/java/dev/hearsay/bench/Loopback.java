@@ -1,5 +1,6 @@
 package dev.hearsay.bench;
 
+import java.util.Base64;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
@@ -30,6 +31,8 @@ public final class Loopback implements AutoCloseable {
     private final AtomicInteger suspicions = new AtomicInteger();
     private final AtomicInteger failures = new AtomicInteger();
 
+    private boolean encrypted;
+
     /** So many nodes with the LAN preset. */
     public Loopback(int size) {
         this(size, Config.lan());
@@ -39,6 +42,11 @@ public final class Loopback implements AutoCloseable {
         this.size = size;
         this.config = config;
     }
+
+/** Has the nodes encrypt with AES-256; call it before they start. */
+public void encrypt() {
+encrypted = true;
+}
 
     /**
      * Starts the nodes and waits until each has seen all others come.
@@ -79,7 +87,11 @@ public final class Loopback implements AutoCloseable {
     }
 
     private Cluster start(int index) {
-        Cluster node = Hearsay.builder()
+        Hearsay.Builder builder = Hearsay.builder();
+if (encrypted) {
+builder.encrypt(Base64.getEncoder().encodeToString(new byte[32]));
+}
+Cluster node = builder
                 .name("node-" + index)
                 .bind(address(index), PORT)
                 .tag("role", "bench")

@@ -1,5 +1,7 @@
 package dev.hearsay.bench.events;
 
+import dev.hearsay.api.Codec;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.bench.Loopback;
 import java.util.Map;
@@ -8,19 +10,35 @@ import java.util.Map;
 final class OneJvm implements Members {
     private static final int GIVE_UP_SECONDS = 300;
 
+    /** Writes go to so many keys in turn. */
+    private static final int KEYS = 10_000;
+
+    /** What carries the numbers. */
+    enum Carrier {
+        EVENTS,
+        WRITES
+    }
+
+    private final Carrier carrier;
     private final int size;
     private final Arrivals arrivals;
     private final Loopback nodes;
 
-    OneJvm(int size, Arrivals arrivals) {
+    OneJvm(int size, Arrivals arrivals, Carrier carrier) {
+this.carrier = carrier;
         this.size = size;
         this.arrivals = arrivals;
         this.nodes = new Loopback(size);
     }
 
+OneJvm encrypted() {
+nodes.encrypt();
+return this;
+}
+
     @Override
     public String kind() {
-        return "hearsay, one JVM";
+        return carrier == Carrier.EVENTS ? "hearsay, one JVM" : "hearsay writes, one JVM";
     }
 
     @Override
@@ -34,7 +52,13 @@ final class OneJvm implements Members {
             throw new IllegalStateException("the nodes do not find each other");
         }
         for (Cluster node : nodes.nodes()) {
-            node.onUserEvent(event -> {
+node.state().watch(change -> {
+Bytes value = change.after();
+if (value != null) {
+arrivals.heard(value.toArray());
+}
+});
+node.onUserEvent(event -> {
                 if (event.name().equals(EVENT)) {
                     arrivals.heard(event.payload().toArray());
                 }
@@ -45,7 +69,12 @@ final class OneJvm implements Members {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // An event that was not taken does not arrive.
     public void fire(int member, long number) {
-        nodes.nodes().get(member).event(EVENT, Arrivals.payload(number));
+        Cluster node = nodes.nodes().get(member);
+if (carrier == Carrier.EVENTS) {
+node.event(EVENT, Arrivals.payload(number));
+} else {
+node.state().map(EVENT, Codec.BYTES).put("key-" + number % KEYS, Arrivals.payload(number));
+}
     }
 
     @Override
