@@ -9,6 +9,7 @@ import dev.hearsay.core.detector.PingResponder;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.dissemination.MailBatch;
 import dev.hearsay.core.event.UserEvents;
 import dev.hearsay.core.membership.Admission;
 import dev.hearsay.core.membership.Claim;
@@ -55,6 +56,7 @@ public final class Node {
     final Dissemination dissemination;
     final Gossip gossip;
     final Forwarding forwarding;
+    final MailBatch mailBatch;
     final Intents intents;
     final Suspicions suspicions;
     final Membership membership;
@@ -112,6 +114,7 @@ public final class Node {
         dissemination = new Dissemination(config, table, sizes, counters);
         gossip = new Gossip(self.name(), config, table, dissemination, sizes, context.random());
         forwarding = new Forwarding(config, dissemination, gossip);
+        mailBatch = new MailBatch(context, gossip);
         intents = new Intents(context, dissemination, delegate.serf());
         membership = new Membership(context, self, dissemination, intents);
         suspicions = membership.suspicions();
@@ -318,7 +321,7 @@ public final class Node {
      */
     public void fire(String name, Bytes payload, boolean coalesce, long now, Outbox out) {
         userMessages.refuseWithoutSerf();
-        forwarding.mail(userEvents.fire(name, payload, coalesce, out), now, out);
+        mail(userEvents.fire(name, payload, coalesce, out), now, out);
     }
 
     /**
@@ -332,7 +335,13 @@ public final class Node {
         userMessages.refuseWithoutSerf();
         Message.Query query = queries.ask(number, question, out);
         replies.onQuery(query, now, out);
-        forwarding.mail(query, now, out);
+        mail(query, now, out);
+    }
+
+    private void mail(Message message, long now, Outbox out) {
+        if (!forwarding.mail(message, now, out)) {
+            mailBatch.add(message, now, out);
+        }
     }
 
     /** Ends a query of this node without a word; no effect if it has ended. */

@@ -161,6 +161,11 @@ final class Router implements Message.Receiver, Timer.Handler {
     }
 
     @Override
+    public void onMail(Timer.Mail timer, long now, Outbox out) {
+        node.mailBatch.onTimer(timer, now, out);
+    }
+
+    @Override
     public void onForward(Timer.Forward timer, long now, Outbox out) {
         node.forwarding.onTimer(timer, now, out);
     }

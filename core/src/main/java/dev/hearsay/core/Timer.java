@@ -65,6 +65,14 @@ public sealed interface Timer {
         }
     }
 
+    /** Gathered mail is to be sent, if this is still the timer that counts. */
+    record Mail(int number) implements Timer {
+        @Override
+        public void fire(Handler to, long now, Outbox out) {
+            to.onMail(this, now, out);
+        }
+    }
+
     /** What was heard a moment ago is to be forwarded, if this is still the timer that counts. */
     record Forward(int number) implements Timer {
         @Override
@@ -160,6 +168,8 @@ public sealed interface Timer {
         void onSuspicionTimeout(SuspicionTimeout timer, long now, Outbox out);
 
         void onGossipTick(long now, Outbox out);
+
+        void onMail(Mail timer, long now, Outbox out);
 
         void onForward(Forward timer, long now, Outbox out);
 

@@ -14,7 +14,7 @@ import dev.hearsay.core.membership.Claim;
  */
 final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Handler {
     /** Above all kinds. */
-    static final int KINDS = 50;
+    static final int KINDS = 51;
 
     static final int STREAM_FAILURE = 30;
     static final int COMMAND = 31;
@@ -285,6 +285,11 @@ final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Ha
     @Override
     public void onGossipTick(long now, Outbox out) {
         see(20, 0, 0);
+    }
+
+    @Override
+    public void onMail(Timer.Mail timer, long now, Outbox out) {
+        see(50, timer.number(), 0);
     }
 
     @Override

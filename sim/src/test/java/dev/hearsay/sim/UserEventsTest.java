@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Serf's user events and queries, in clusters that lose packets, break in two, and forget. */
 class UserEventsTest {
@@ -131,6 +133,36 @@ class UserEventsTest {
         sim.run(Duration.ofSeconds(5));
         assertEquals(5, told.nodes("last"));
         assertTrue(told.once());
+    }
+
+    /** Mail reaches all of 20. Of 50 it reaches 32, and rounds of full packets reach the rest. */
+    @ParameterizedTest
+    @CsvSource({"20, 0, 5, 0", "20, 0.05, 1, 5", "50, 0, 1, 50"})
+    void thousands_of_events_a_second_arrive_without_a_push_pull(int members, double loss, int perMilli, int mayMiss) {
+        Simulation sim = Simulation.of(members).seed(1).warm().unchecked().start();
+        sim.loss(loss);
+        Told told = new Told(sim);
+        int events = 2_000 * perMilli;
+        for (int i = 0; i < events; i++) {
+            fire(sim, i % members, "e" + i);
+            sim.run(Duration.ofMillis(1).dividedBy(perMilli));
+        }
+        sim.run(Duration.ofSeconds(1));
+        int missed = events * members - told.millis.size();
+        assertTrue(missed <= mayMiss, missed + " arrivals are missing");
+        assertTrue(told.once());
+    }
+
+    @Test
+    void a_burst_longer_than_the_queue_of_gossip_reaches_everybody() {
+        Simulation sim = Simulation.of(10).seed(1).warm().unchecked().start();
+        Told told = new Told(sim);
+        for (int i = 0; i < 6_000; i++) {
+            fire(sim, 0, "e" + i);
+            sim.run(Duration.ofNanos(20_000));
+        }
+        sim.run(Duration.ofSeconds(1));
+        assertEquals(60_000, told.millis.size());
     }
 
     /** Answers of its members, given as soon as each is asked. */

@@ -189,6 +189,11 @@ public final class Dissemination implements Rumors {
         return news.sentLessThan(below) || user.sentLessThan(below);
     }
 
+    /** Whether the urgent events, queries and user messages take more than so many bytes. */
+    boolean urgentUserBytesExceed(int bytes) {
+        return user.size() > 1 && user.bytesExceed(bytes, urgentBelow(transmitLimit()));
+    }
+
     /** A round at least: split over two, sends that are enough for each other member could both go to the same. */
     private int urgentBelow(int limit) {
         return Math.max(limit * URGENT_QUARTERS / 4, Math.min(limit, config.gossipFanout()));

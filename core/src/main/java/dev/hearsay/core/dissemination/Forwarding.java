@@ -14,6 +14,7 @@ import dev.hearsay.core.Timer;
  *
  * <p>News that keeps coming must not become a packet for each piece of it. Rounds are paid for out of a bucket that holds
  * {@value #BURST} and gains {@value #ROUNDS_PER_INTERVAL} each gossip interval. When it is empty, the tick does it.
+ * A round whose packets are full of user messages is cheaper, as waiting would save no packet.
  */
 public final class Forwarding {
     /** Rounds that may follow each other after a quiet time: what two or three pieces of news need. */
@@ -21,6 +22,9 @@ public final class Forwarding {
 
     /** Rounds in each gossip interval while news keeps coming; the tick's own is beside them. */
     static final int ROUNDS_PER_INTERVAL = 4;
+
+    /** So many rounds of full packets cost as much as one other: about 0.6 MB a second in a LAN. */
+    static final int FULL_ROUNDS = 8;
 
     /** Each pause is so many times the one before: 1, 3, 9 and 27 ms in a LAN of 1,000. */
     private static final int GROWTH = 3;
@@ -90,14 +94,17 @@ public final class Forwarding {
 
     /**
      * This node itself tells everybody something: it goes by mail at once, besides being spread. Random rounds miss somebody now and
-     * then, who hears it only some rounds later. Mail costs a round. When none can be paid, because this node has had much to tell,
-     * gossip alone does it, and many events share a packet.
+     * then, who hears it only some rounds later. Mail costs a round.
+     *
+     * @return false if no round could be paid for, so that nothing was mailed
      */
-    public void mail(Message message, long now, Outbox out) {
-        if (delay > 0 && pay(now)) {
+    public boolean mail(Message message, long now, Outbox out) {
+        boolean paid = delay > 0 && pay(price, now);
+        if (paid) {
             gossip.mail(message, out);
         }
         afterInput(now, out);
+        return paid;
     }
 
     /** After each input: if it brought something new to spread, a round is due soon. */
@@ -117,7 +124,13 @@ public final class Forwarding {
             return;
         }
         waiting = false;
-        if (dissemination.urgent() && pay(now) && gossip.forward(now, out) && dissemination.urgent()) {
+        if (dissemination.urgentUserBytesExceed(gossip.room())) {
+            // Without anybody to tell, the tick takes over.
+            if (!pay(price / FULL_ROUNDS, now) || gossip.forward(now, out)) {
+                pause = Math.max(delay, price / FULL_ROUNDS - saved);
+                schedule(now, out);
+            }
+        } else if (dissemination.urgent() && pay(price, now) && gossip.forward(now, out) && dissemination.urgent()) {
             pause *= GROWTH;
             schedule(now, out);
         }
@@ -129,17 +142,17 @@ public final class Forwarding {
         out.schedule(pause, new Timer.Forward(++number));
     }
 
-    private boolean pay(long now) {
+    private boolean pay(long cost, long now) {
         if (!started) {
             started = true;
             savedAt = now;
         }
         saved = Math.min(BURST * price, saved + (now - savedAt));
         savedAt = now;
-        if (saved < price) {
+        if (saved < cost) {
             return false;
         }
-        saved -= price;
+        saved -= cost;
         return true;
     }
 }

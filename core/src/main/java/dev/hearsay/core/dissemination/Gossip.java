@@ -80,12 +80,21 @@ public final class Gossip {
     /**
      * Sends what this node has to tell straight to many (direct mail: Demers et al. 1987, section 1.2). Up to {@value #MAIL}
      * others hear it without a hop between; whomever that misses, gossip reaches.
+     *
+     * @return to how many members it went
      */
-    void mail(Message message, Outbox out) {
-        for (Member member :
-                Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self))) {
+    int mail(Message message, Outbox out) {
+        List<Member> members =
+                Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self));
+        for (Member member : members) {
             out.send(member.address(), message);
         }
+        return members.size();
+    }
+
+    /** Bytes for the parts of a packet that every path carries. */
+    int room() {
+        return budget(config.filledBytes());
     }
 
     /** Sends the message, and as many hot updates as fit beside it. */
@@ -126,7 +135,11 @@ public final class Gossip {
     }
 
     private static void send(Address to, List<Message> parts, Outbox out) {
-        out.send(to, parts.size() == 1 ? parts.get(0) : new Message.Compound(List.copyOf(parts)));
+        out.send(to, packet(parts));
+    }
+
+    static Message packet(List<Message> parts) {
+        return parts.size() == 1 ? parts.get(0) : new Message.Compound(List.copyOf(parts));
     }
 
     /** More than others, if there are updates that need more: those risk the way alone or in company. */

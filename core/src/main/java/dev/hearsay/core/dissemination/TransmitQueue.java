@@ -80,6 +80,17 @@ final class TransmitQueue {
         return lowest < tiers.size() && lowest < times;
     }
 
+    /** Whether those sent less than so many times take more than so many bytes. */
+    boolean bytesExceed(int bytes, int times) {
+        int left = bytes;
+        for (int t = lowest(); t < Math.min(times, tiers.size()); t++) {
+            for (@Nullable Update u = tiers.get(t).newest; u != null && left >= 0; u = u.older) {
+                left -= u.bytes + perPart;
+            }
+        }
+        return left < 0;
+    }
+
     /**
      * Takes updates out for a packet; {@link #putBack} follows when the packet is complete.
      *

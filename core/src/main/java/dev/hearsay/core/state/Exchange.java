@@ -7,6 +7,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.StateConfig.Mode;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package dev.hearsay.core.state;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,16 +102,15 @@ final class HotQueue {
 
     /** All that is told of: the oldest of each writer, then the second of each, and so on. The writers take turns at being first. */
     List<HotEntry> inTurn() {
-        List<Deque<HotEntry>> queues = new ArrayList<>();
+        List<Iterator<HotEntry>> queues = new ArrayList<>();
         for (Deque<HotEntry> queue : byWriter.values()) {
-            queues.add(new ArrayDeque<>(queue));
+            queues.add(queue.iterator());
         }
         List<HotEntry> all = new ArrayList<>(byId.size());
         while (all.size() < byId.size()) {
-            for (Deque<HotEntry> queue : queues) {
-                HotEntry next = queue.pollFirst();
-                if (next != null) {
-                    all.add(next);
+            for (Iterator<HotEntry> queue : queues) {
+                if (queue.hasNext()) {
+                    all.add(queue.next());
                 }
             }
         }
@@ -131,9 +131,11 @@ final class HotQueue {
 
     /** Drops what has been told of often enough. */
     void removeIf(Predicate<HotEntry> enough) {
-        for (HotEntry hot : new ArrayList<>(byId.values())) {
+        for (Iterator<HotEntry> all = byId.values().iterator(); all.hasNext(); ) {
+            HotEntry hot = all.next();
             if (enough.test(hot)) {
-                remove(hot);
+                all.remove();
+                drop(hot);
             }
         }
     }

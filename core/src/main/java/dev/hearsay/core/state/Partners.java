@@ -2,6 +2,7 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;

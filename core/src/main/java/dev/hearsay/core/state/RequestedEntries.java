@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.dissemination.TokenBucket;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,10 +23,13 @@ final class RequestedEntries {
     /** Rounds in which an entry may come before it is asked for again. */
     private static final int ROUNDS = 3;
 
+    /** Each so many missing entries add one more wait. Then answers are queued rather than lost, and asking again doubles the queue. */
+    private static final int CONGESTED = 32;
+
     /** Whom else to ask. */
     private static final int MOST_OTHERS = 3;
 
-    /** While so many are missing, somebody has too much to do: streams would add to it, and an exchange comes anyway. */
+    /** While more are missing, at a time or each second, somebody has too much to do: streams would add to it, and an exchange comes anyway. */
     private static final int MOST_OVER_STREAMS = 24;
 
     /** An entry that is awaited. */
@@ -52,6 +56,9 @@ final class RequestedEntries {
 
     /** After how long to ask again, in nanoseconds. */
     private final long patience;
+
+    /** Counts entries that are asked for over a stream because no packet brought them. */
+    private final TokenBucket fallbacks = new TokenBucket(MOST_OVER_STREAMS);
 
     private final Sending sending;
     private final Counters counters;
@@ -103,24 +110,35 @@ final class RequestedEntries {
     /** Asks the next for what has not come; if there is nobody, the last once more, over a stream; then it is given up. */
     void askAgain(long now, Outbox out) {
         boolean few = byHash.size() <= MOST_OVER_STREAMS;
+        int stretch = 1 + byHash.size() / CONGESTED;
+        // One request for each member: one for each entry would swamp those who are late already.
+        Map<Address, List<Long>> inPackets = new LinkedHashMap<>();
+        Map<Address, List<Long>> overStreams = new LinkedHashMap<>();
         Iterator<Map.Entry<Long, Awaited>> all = byHash.entrySet().iterator();
         while (all.hasNext()) {
             Map.Entry<Long, Awaited> next = all.next();
             Awaited awaited = next.getValue();
-            if (now - awaited.askedAt < awaited.patience) {
+            if (now - awaited.askedAt < awaited.patience * stretch) {
                 continue;
             }
             @Nullable Address other = awaited.others.isEmpty() ? null : awaited.others.remove(0);
-            if (other == null && (awaited.large || !few)) {
+            if (other == null && (awaited.large || !few || !fallbacks.open(now))) {
                 all.remove();
                 continue;
             }
-            awaited.large |= other == null;
+            if (other == null) {
+                awaited.large = true;
+                fallbacks.spend(1);
+            }
             awaited.asked = other == null ? awaited.asked : other;
             awaited.askedAt = now;
             // Whoever does not answer may have too much to do: asking ever more would not help.
             awaited.patience *= 2;
-            ask(awaited.asked, List.of(next.getKey()), awaited.large, out);
+            (awaited.large ? overStreams : inPackets)
+                    .computeIfAbsent(awaited.asked, any -> new ArrayList<>())
+                    .add(next.getKey());
         }
+        inPackets.forEach((at, hashes) -> ask(at, hashes, false, out));
+        overStreams.forEach((at, hashes) -> ask(at, hashes, true, out));
     }
 }

@@ -8,7 +8,10 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.StreamMessage;
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
+import java.util.List;
 
 /** Everything about shared state that leaves this node goes through here: it is counted, and paid for out of the node's budget. */
 final class Sending {
@@ -65,6 +68,15 @@ final class Sending {
         pay(bytes);
         out.send(to, message);
         return bytes;
+    }
+
+    /** The same packet to several members, as one message: a driver encodes it once. */
+    void packet(List<Member> to, StateFrame frame, Outbox out) {
+        Message.State message = new Message.State(frame);
+        pay((long) sizes.packet(message) * to.size());
+        for (Member member : to) {
+            out.send(member.address(), message);
+        }
     }
 
     /** A request over a stream. Returns the stream's number. */

@@ -5,6 +5,7 @@ import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.HotQueue.HotEntry;
 import dev.hearsay.core.state.StateConfig.Mode;
@@ -171,9 +172,7 @@ final class Spreading {
                 counters.count(Counter.STATE_WITHHELD);
                 return;
             }
-            for (Member member : members) {
-                sending.packet(member.address(), packet.news(), out);
-            }
+            sending.packet(members, packet.news(), out);
             for (HotEntry told : packet.told()) {
                 hot.told(told);
             }

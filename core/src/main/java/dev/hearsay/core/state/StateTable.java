@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * change, so that comparing with another node costs the same for any number of entries.
  */
 final class StateTable {
-    /** Cells that are kept up; more are made when they are asked for. A packet holds about as many. */
+    /** Cells that are kept up from the start; more are made when they are asked for. A packet holds about as many. */
     static final int KEPT_CELLS = 64;
 
     private static final int SLACK = 1024;
@@ -28,7 +28,7 @@ final class StateTable {
     private final PriorityQueue<Entry> ending =
             new PriorityQueue<>(Comparator.comparingLong(Entry::over).thenComparing(Entry::id));
 
-    private final Sketch sketch = new Sketch(KEPT_CELLS);
+    private Sketch sketch = new Sketch(KEPT_CELLS);
     private long sum;
     private long bytes;
     private int live;
@@ -96,16 +96,15 @@ final class StateTable {
         }
     }
 
-    /** The first so many cells. */
+    /** At least so many cells. They are kept up from then on: while writes keep coming, every exchange needs about as many. */
     Sketch sketch(int cells) {
-        if (cells <= KEPT_CELLS) {
-            return sketch;
+        if (cells > sketch.size()) {
+            sketch = new Sketch(cells);
+            for (Entry entry : entries.values()) {
+                sketch.add(entry.hash());
+            }
         }
-        Sketch more = new Sketch(cells);
-        for (Entry entry : entries.values()) {
-            more.add(entry.hash());
-        }
-        return more;
+        return sketch;
     }
 
     long sum() {

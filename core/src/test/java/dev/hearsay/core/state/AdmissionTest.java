@@ -221,8 +221,8 @@ class AdmissionTest {
         return state(config, new Counters());
     }
 
-    private static SharedState state(StateConfig config, Counters counters) {
-        NodeContext node = new NodeContext(
+    static NodeContext node(Counters counters) {
+        return new NodeContext(
                 "n1",
                 Config.lan(),
                 new SummedTable(new DenseMemberTable()),
@@ -232,7 +232,10 @@ class AdmissionTest {
                 new LocalHealth(Config.lan(), counters),
                 counters,
                 new Prng(1));
-        SharedState state = new SharedState(node, config);
+    }
+
+    private static SharedState state(StateConfig config, Counters counters) {
+        SharedState state = new SharedState(node(counters), config);
         state.onClock(Replica.DAY, 0);
         return state;
     }

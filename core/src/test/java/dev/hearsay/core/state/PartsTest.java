@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.state.HotQueue.HotEntry;
 import java.util.ArrayList;
 import java.util.List;

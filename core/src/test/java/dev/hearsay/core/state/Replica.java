@@ -26,7 +26,7 @@ final class Replica {
     private final StateContext context;
 
     /** What it tells the application. */
-    static final class Ears implements Outbox {
+    static class Ears implements Outbox {
         final List<Event> events = new ArrayList<>();
 
         @Override

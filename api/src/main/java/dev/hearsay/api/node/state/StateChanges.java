@@ -10,6 +10,7 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import java.time.Instant;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Turns what happened to entries into what happened to the shared types: what an application would see in two reads. On the loop.
  */
 public final class StateChanges {
+    private static final List<StateType> TYPES = List.of(StateType.values());
+
     private final long replica;
 
     /** @param replica this process among all that write */
@@ -107,7 +110,7 @@ public final class StateChanges {
     }
 
     private static StateType type(int kind) {
-        for (StateType type : StateType.values()) {
+        for (StateType type : TYPES) {
             if (type.kind() == kind) {
                 return type;
             }
