@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store</internal.packages>
+    <internal.packages>dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.transport</internal.packages>
     <second.jdk.skip>false</second.jdk.skip>
     <!-- What touches class loaders, threads, files and sockets. -->
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
@@ -57,6 +57,12 @@
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-resolver-dns</artifactId>
+    </dependency>
+    <!-- Used if the application brings it. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
@@ -224,4 +230,54 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>epoll</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- What touches sockets, once more on the native transport. -->
+                <id>epoll</id>
+                <phase>test</phase>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <includes>
+                    <include>**/TransportTest.java</include>
+                    <include>**/LifecycleTest.java</include>
+                    <include>**/JoinTest.java</include>
+                    <include>**/GuardStreamsOverSocketsTest.java</include>
+                    <include>**/SeedResolverTest.java</include>
+                  </includes>
+                  <systemPropertyVariables>
+                    <transport.expected>EpollTransport</transport.expected>
+                  </systemPropertyVariables>
+                  <additionalClasspathDependencies>
+                    <additionalClasspathDependency>
+                      <groupId>io.netty</groupId>
+                      <artifactId>netty-transport-native-epoll</artifactId>
+                      <version>${netty.version}</version>
+                      <classifier>linux-x86_64</classifier>
+                    </additionalClasspathDependency>
+                  </additionalClasspathDependencies>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -20,6 +20,9 @@ module dev.hearsay {
     requires org.slf4j;
     // An application may exclude it. Where it is on the module path, it is there, as all automatic modules are as soon as one is.
     requires static com.h2database.mvstore;
+    // The native transport, if the application has it.
+    requires static io.netty.transport.classes.epoll;
+    requires static io.netty.transport.unix.common;
     requires static transitive org.jspecify;
 
     exports dev.hearsay;

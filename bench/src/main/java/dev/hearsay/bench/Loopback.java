@@ -1,12 +1,12 @@
 package dev.hearsay.bench;
 
-import java.util.Base64;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Config;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -43,10 +43,10 @@ public final class Loopback implements AutoCloseable {
         this.config = config;
     }
 
-/** Has the nodes encrypt with AES-256; call it before they start. */
-public void encrypt() {
-encrypted = true;
-}
+    /** Has the nodes encrypt with AES-256; call it before they start. */
+    public void encrypt() {
+        encrypted = true;
+    }
 
     /**
      * Starts the nodes and waits until each has seen all others come.
@@ -88,11 +88,10 @@ encrypted = true;
 
     private Cluster start(int index) {
         Hearsay.Builder builder = Hearsay.builder();
-if (encrypted) {
-builder.encrypt(Base64.getEncoder().encodeToString(new byte[32]));
-}
-Cluster node = builder
-                .name("node-" + index)
+        if (encrypted) {
+            builder.encrypt(Base64.getEncoder().encodeToString(new byte[32]));
+        }
+        Cluster node = builder.name("node-" + index)
                 .bind(address(index), PORT)
                 .tag("role", "bench")
                 .config(config)

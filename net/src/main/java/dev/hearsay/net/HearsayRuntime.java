@@ -1,8 +1,8 @@
 package dev.hearsay.net;
 
+import dev.hearsay.net.transport.Transport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -34,6 +34,9 @@ public final class HearsayRuntime implements AutoCloseable {
     /** How long a node that is closed waits for threads in which an application, or a name lookup, still does something. */
     static final long END_MILLIS = 2_000;
 
+    /** The same for all runtimes, as it depends on the class path alone. */
+    static final Transport TRANSPORT = ClassLoaderLeaks.prepare(Transport::best);
+
     private static final Object LOCK = new Object();
     /** The one static: it exists so that a thousand embedded nodes do not need a thousand thread pools. */
     private static @Nullable HearsayRuntime shared;
@@ -50,10 +53,8 @@ public final class HearsayRuntime implements AutoCloseable {
 
     private boolean closed;
 
-    @SuppressWarnings(
-            "deprecation") // Netty 4.2 has another class for it, which 4.1 has not; an application brings either.
     private HearsayRuntime(int count) {
-        this.loops = ClassLoaderLeaks.prepare(() -> new NioEventLoopGroup(count, threads.forNodes("hearsay-loop")));
+        this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
         GcTime gc = new GcTime();
         this.lanes =
                 IntStream.range(0, count).mapToObj(i -> lane(loops.next(), gc)).toList();

@@ -6,11 +6,13 @@ import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
+import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.wire.PacketCodec;
 import dev.hearsay.wire.WireException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
@@ -19,9 +21,8 @@ import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DatagramPacket;
-import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.Future;
-import java.nio.channels.DatagramChannel;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,18 +37,24 @@ final class PacketChannel {
     /** The largest UDP payload there is; a smaller receive buffer would cut datagrams silently. */
     private static final int MAX_DATAGRAM = 65_535;
 
+    /** Packets read in one turn. With one, a node that falls behind would run its timers again before it sees the answers that wait. */
+    private static final int READ_BATCH = 64;
+
     private static final Logger log = LoggerFactory.getLogger(PacketChannel.class);
 
     private final NodeDriver driver;
-    private final DatagramChannel socket;
+    private final BoundSocket socket;
 
     /** Made on the loop, as its handler is: Netty leaves something in the thread that makes them, which may outlive the application. */
     @SuppressWarnings("NullAway.Init") // Since start().
-    private NioDatagramChannel channel;
+    private Channel channel;
 
     private final PacketCodec codec;
     private final Traffic traffic;
     private final Mismatch mismatch;
+    private @Nullable Message lastMessage;
+    private boolean lastChecksum;
+    private byte[] lastBytes = {};
     private boolean unflushed;
     private boolean stuck;
     private long stuckSince;
@@ -62,9 +69,9 @@ final class PacketChannel {
 
     /** Begins to read, on the loop of the node. */
     ChannelFuture start(EventLoop loop) {
-        channel = new NioDatagramChannel(socket);
+        channel = socket.channel().get();
         channel.config()
-                .setRecvByteBufAllocator(new FixedRecvByteBufAllocator(MAX_DATAGRAM))
+                .setRecvByteBufAllocator(new FixedRecvByteBufAllocator(MAX_DATAGRAM).maxMessagesPerRead(READ_BATCH))
                 .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES));
         channel.pipeline().addLast(new Incoming());
         return loop.register(channel);
@@ -84,12 +91,23 @@ final class PacketChannel {
             traffic.count(Traffic.Kind.PACKETS_OUT_DROPPED);
             return;
         }
-        byte[] bytes = checksum ? codec.encode(message) : codec.encode(message, false);
+        byte[] bytes = encode(message, checksum);
         traffic.count(Traffic.Kind.PACKETS_OUT);
         traffic.add(Traffic.Kind.BYTES_OUT, bytes.length);
         channel.write(new DatagramPacket(Unpooled.wrappedBuffer(bytes), Endpoints.toSocket(to)))
                 .addListener(sending -> sent(sending, to));
         unflushed = true;
+    }
+
+    /** A message that goes to many members in a row is encoded and encrypted once. */
+    @SuppressWarnings("ReferenceEquality") // Comparing contents would cost as much as encoding.
+    private byte[] encode(Message message, boolean checksum) {
+        if (message != lastMessage || checksum != lastChecksum) {
+            lastBytes = checksum ? codec.encode(message) : codec.encode(message, false);
+            lastMessage = message;
+            lastChecksum = checksum;
+        }
+        return lastBytes;
     }
 
     /** What waits here because the kernel takes no more. */
@@ -107,6 +125,8 @@ final class PacketChannel {
     void flush() {
         if (unflushed) {
             unflushed = false;
+            // The key may change between turns.
+            lastMessage = null;
             channel.flush();
             boolean left = unsentBytes() > 0;
             stuckSince = left && !stuck ? System.nanoTime() : stuckSince;

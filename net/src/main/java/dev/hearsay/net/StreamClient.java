@@ -22,7 +22,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -166,7 +165,7 @@ final class StreamClient {
             deadline = loop.schedule(this::timedOut, timeoutNanos, TimeUnit.NANOSECONDS);
             Bootstrap bootstrap = new Bootstrap()
                     .group(loop)
-                    .channel(NioSocketChannel.class)
+                    .channel(HearsayRuntime.TRANSPORT.streamType())
                     .option(ChannelOption.TCP_NODELAY, true)
                     .option(ChannelOption.SO_KEEPALIVE, request.holds())
                     .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
@@ -264,7 +263,7 @@ final class StreamClient {
             if (cause instanceof ConnectTimeoutException
                     || (cause instanceof ConnectException && detail.contains("timed out"))) {
                 fail(StreamFailure.TIMEOUT, "");
-            } else if (cause instanceof ConnectException) {
+            } else if (cause instanceof ConnectException failure && HearsayRuntime.TRANSPORT.refused(failure)) {
                 fail(StreamFailure.REFUSED, "");
             } else if (cause instanceof SocketException && (channel == null || !channel.isActive())) {
                 fail(StreamFailure.UNREACHABLE, detail);

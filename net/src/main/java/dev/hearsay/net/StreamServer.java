@@ -4,6 +4,7 @@ import dev.hearsay.api.node.Mismatch;
 import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.StreamMessage;
+import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;
@@ -18,11 +19,9 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.PromiseCombiner;
 import io.netty.util.concurrent.ScheduledFuture;
-import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -61,11 +60,11 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
     private final NodeDriver driver;
     private final StreamClient own;
-    private final ServerSocketChannel socket;
+    private final BoundSocket socket;
 
     /** Made on the loop, as that of {@link PacketChannel}. */
     @SuppressWarnings("NullAway.Init") // Since start().
-    private NioServerSocketChannel listening;
+    private Channel listening;
 
     private final long timeoutNanos;
     private final StreamCodec codec;
@@ -102,7 +101,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
     /** Begins to accept, on the loop of the node. */
     ChannelFuture start(EventLoop loop) {
-        listening = new NioServerSocketChannel(socket);
+        listening = socket.channel().get();
         listening.config().setRecvByteBufAllocator(batch);
         admit();
         listening.pipeline().addLast(this);

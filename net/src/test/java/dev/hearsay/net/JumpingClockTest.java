@@ -99,6 +99,9 @@ class JumpingClockTest {
                             offset.toString(),
                             "FAKETIME_CACHE_DURATION",
                             "1",
+                            // With this workaround on, the JVM's timed waits spin.
+                            "FAKETIME_FORCE_MONOTONIC_FIX",
+                            "0",
                             "FAKETIME_DONT_FAKE_MONOTONIC",
                             "1"));
             process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();

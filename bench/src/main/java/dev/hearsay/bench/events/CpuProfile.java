@@ -69,12 +69,16 @@ final class CpuProfile {
         Map<Part, Long> samples = new EnumMap<>(Part.class);
         stacks.lines().forEach(line -> {
             int count = line.lastIndexOf(' ');
-            samples.merge(Part.of(line.substring(0, count).split(";")), Long.parseLong(line.substring(count + 1)), Long::sum);
+            samples.merge(
+                    Part.of(line.substring(0, count).split(";")), Long.parseLong(line.substring(count + 1)), Long::sum);
         });
         long all = samples.values().stream().mapToLong(Long::longValue).sum();
         StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%.2f cores", cores));
         samples.forEach((part, count) -> text.append(String.format(
-                Locale.ROOT, ", %s %.0f %%", part.name().toLowerCase(Locale.ROOT).replace('_', ' '), 100.0 * count / all)));
+                Locale.ROOT,
+                ", %s %.0f %%",
+                part.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                100.0 * count / all)));
         return text.toString();
     }
 }

@@ -1,9 +1,9 @@
 package dev.hearsay.bench.events;
 
-import dev.hearsay.api.Codec;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.bench.Loopback;
+import dev.hearsay.core.Bytes;
 import java.util.Map;
 
 /** Our nodes, all in this JVM, each with a listener. */
@@ -25,16 +25,16 @@ final class OneJvm implements Members {
     private final Loopback nodes;
 
     OneJvm(int size, Arrivals arrivals, Carrier carrier) {
-this.carrier = carrier;
+        this.carrier = carrier;
         this.size = size;
         this.arrivals = arrivals;
         this.nodes = new Loopback(size);
     }
 
-OneJvm encrypted() {
-nodes.encrypt();
-return this;
-}
+    OneJvm encrypted() {
+        nodes.encrypt();
+        return this;
+    }
 
     @Override
     public String kind() {
@@ -52,13 +52,13 @@ return this;
             throw new IllegalStateException("the nodes do not find each other");
         }
         for (Cluster node : nodes.nodes()) {
-node.state().watch(change -> {
-Bytes value = change.after();
-if (value != null) {
-arrivals.heard(value.toArray());
-}
-});
-node.onUserEvent(event -> {
+            node.state().watch(change -> {
+                Bytes value = change.after();
+                if (value != null) {
+                    arrivals.heard(value.toArray());
+                }
+            });
+            node.onUserEvent(event -> {
                 if (event.name().equals(EVENT)) {
                     arrivals.heard(event.payload().toArray());
                 }
@@ -70,11 +70,11 @@ node.onUserEvent(event -> {
     @SuppressWarnings("FutureReturnValueIgnored") // An event that was not taken does not arrive.
     public void fire(int member, long number) {
         Cluster node = nodes.nodes().get(member);
-if (carrier == Carrier.EVENTS) {
-node.event(EVENT, Arrivals.payload(number));
-} else {
-node.state().map(EVENT, Codec.BYTES).put("key-" + number % KEYS, Arrivals.payload(number));
-}
+        if (carrier == Carrier.EVENTS) {
+            node.event(EVENT, Arrivals.payload(number));
+        } else {
+            node.state().map(EVENT, Codec.BYTES).put("key-" + number % KEYS, Arrivals.payload(number));
+        }
     }
 
     @Override

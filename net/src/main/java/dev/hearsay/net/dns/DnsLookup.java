@@ -1,9 +1,8 @@
 package dev.hearsay.net.dns;
 
+import dev.hearsay.net.transport.Transport;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
-import io.netty.channel.socket.nio.NioDatagramChannel;
-import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.dns.DefaultDnsQuestion;
 import io.netty.handler.codec.dns.DefaultDnsRecordDecoder;
 import io.netty.handler.codec.dns.DnsRawRecord;
@@ -77,10 +76,11 @@ public final class DnsLookup implements AutoCloseable {
     }
 
     private DnsNameResolver make() throws IOException {
+        Transport transport = Transport.best();
         DnsNameResolverBuilder builder = new DnsNameResolverBuilder(loop)
-                .datagramChannelType(NioDatagramChannel.class)
+                .datagramChannelType(transport.datagramType())
                 // For answers that do not fit into a packet.
-                .socketChannelType(NioSocketChannel.class)
+                .socketChannelType(transport.streamType())
                 .queryTimeoutMillis(QUERY_TIMEOUT_MILLIS)
                 .resolveCache(NoopDnsCache.INSTANCE)
                 .cnameCache(NoopDnsCnameCache.INSTANCE)

@@ -1,0 +1,102 @@
+package dev.hearsay.net.transport;
+
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.epoll.Epoll;
+import io.netty.channel.epoll.EpollDatagramChannel;
+import io.netty.channel.epoll.EpollEventLoopGroup;
+import io.netty.channel.epoll.EpollServerSocketChannel;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.Errors;
+import io.netty.channel.unix.Socket;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+
+/** Netty's native transport for Linux. It sends all datagrams of a flush with one {@code sendmmsg}. */
+final class EpollTransport implements Transport {
+    // From linux/in.h.
+    private static final int IPPROTO_IP = 0;
+    private static final int IP_MTU_DISCOVER = 10;
+    private static final int IP_PMTUDISC_DONT = 0;
+
+    /** In the language of the process. */
+    private final String connectionRefused =
+            reason(Errors.newIOException("connect", Errors.ERROR_ECONNREFUSED_NEGATIVE));
+
+    static boolean available() {
+        return Epoll.isAvailable();
+    }
+
+    @Override
+    @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement.
+    public EventLoopGroup loops(int count, ThreadFactory threads) {
+        return new EpollEventLoopGroup(count, threads);
+    }
+
+    @Override
+    public Class<EpollSocketChannel> streamType() {
+        return EpollSocketChannel.class;
+    }
+
+    @Override
+    public Class<EpollDatagramChannel> datagramType() {
+        return EpollDatagramChannel.class;
+    }
+
+    @Override
+    public BoundSocket bindUdp(InetSocketAddress address) throws IOException {
+        return open(Socket::newSocketDgram, EpollDatagramChannel::new, socket -> {
+            socket.setReceiveBufferSize(SOCKET_BUFFER);
+            socket.setSendBufferSize(SOCKET_BUFFER);
+            socket.setIntOpt(IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_DONT);
+            socket.bind(address);
+        });
+    }
+
+    @Override
+    public BoundSocket bindTcp(InetSocketAddress address) throws IOException {
+        return open(Socket::newSocketStream, EpollServerSocketChannel::new, socket -> {
+            // As the JDK does: connections of the last process must not block a restart.
+            socket.setReuseAddress(true);
+            socket.bind(address);
+            socket.listen(BACKLOG);
+        });
+    }
+
+    /** Netty throws the same exception for local causes, such as a lack of ports. */
+    @Override
+    public boolean refused(ConnectException failure) {
+        return String.valueOf(failure.getMessage()).contains(connectionRefused);
+    }
+
+    private interface Setup {
+        void apply(Socket socket) throws IOException;
+    }
+
+    private static BoundSocket open(Supplier<Socket> make, IntFunction<Channel> channel, Setup setup)
+            throws IOException {
+        Socket socket = null;
+        try {
+            socket = make.get();
+            setup.apply(socket);
+            int descriptor = socket.intValue();
+            return new BoundSocket(
+                    socket.localAddress().getPort(), () -> channel.apply(descriptor), () -> false, socket::close);
+        } catch (IOException | ChannelException e) {
+            if (socket != null) {
+                socket.close();
+            }
+            throw new IOException(reason(e), e);
+        }
+    }
+
+    /** The system's own words, from "bind(..) failed: Address already in use". */
+    private static String reason(Exception failure) {
+        return String.valueOf(failure.getMessage()).replaceFirst(".*: ", "");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.hearsay.net.transport;
+
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.DatagramChannel;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.util.Version;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/** One kind of event loop, and the sockets that fit it. */
+public interface Transport {
+    /** What we ask of the kernel for a burst of packets, both ways; it gives less if its own limit is lower. */
+    int SOCKET_BUFFER = 2 << 20;
+
+    /** Connections that may wait in the kernel to be accepted. */
+    int BACKLOG = 1024;
+
+    /** Epoll if it is on the class path and works here, otherwise NIO. */
+    static Transport best() {
+        try {
+            Class.forName("io.netty.channel.epoll.Epoll", false, Transport.class.getClassLoader());
+            if (epollFitsNetty() && EpollTransport.available()) {
+                return new EpollTransport();
+            }
+        } catch (ClassNotFoundException | LinkageError e) {
+            LoggerFactory.getLogger(Transport.class).trace("no native transport: {}", e.toString());
+        }
+        return new NioTransport();
+    }
+
+    /** Maven may mix versions of Netty. NIO tolerates that, but native code depends on internals. */
+    private static boolean epollFitsNetty() {
+        Map<String, Version> versions = Version.identify(Transport.class.getClassLoader());
+        Version epoll = versions.get("netty-transport-classes-epoll");
+        return epoll != null
+                && Stream.of("netty-common", "netty-buffer", "netty-transport", "netty-transport-native-unix-common")
+                        .map(versions::get)
+                        .allMatch(part -> part != null && part.artifactVersion().equals(epoll.artifactVersion()));
+    }
+
+    /** Makes that many event loops. */
+    EventLoopGroup loops(int count, ThreadFactory threads);
+
+    /** The channel for outgoing TCP connections. */
+    Class<? extends SocketChannel> streamType();
+
+    /** The channel for UDP clients. */
+    Class<? extends DatagramChannel> datagramType();
+
+    /**
+     * Binds a UDP socket whose IPv4 packets routers may fragment, if this transport can say so. By default Linux forbids that, to learn
+     * the path's MTU from the routers' answers. Where those are filtered, long packets vanish.
+     */
+    BoundSocket bindUdp(InetSocketAddress address) throws IOException;
+
+    /** Binds a TCP socket that listens. */
+    BoundSocket bindTcp(InetSocketAddress address) throws IOException;
+
+    /** Whether a failure to connect, other than a timeout, means that nothing listens there. That is evidence against a member. */
+    boolean refused(ConnectException failure);
+}
