@@ -115,7 +115,9 @@
     <spark.netty.version>4.1.118.Final</spark.netty.version>
     <teavm.version>0.15.0</teavm.version>
 
-    <!-- The newest of each that runs on JDK 17 and on JDK 25: docs/decisions/010-build-checks.md. -->
+    <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
+         .mvn/jvm.config opens the compiler to it. Its warnings fail the build, as most of its findings are warnings.
+         The formatter removes unused imports; the Spotless step for that would bring a second, JDK-dependent formatter. -->
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>

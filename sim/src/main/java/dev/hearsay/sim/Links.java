@@ -11,6 +11,9 @@ import java.util.Map;
  *
  * <p>Fate and latency are a hash of (seed, from, to, kind, number), where the number counts what the sender has sent of that
  * kind.
+ *
+ * <p>Only uplinks have a bandwidth: gossip's messages are too small for fan-in to matter. Streams do not share the
+ * packets' queue, where a push/pull would delay pings in a way that TCP's windows prevent.
  */
 final class Links {
     /** How often a stream's segment is sent again before the stream counts as dead. */

@@ -6,6 +6,10 @@
  * that both have. Runs of the same seed are compared as pairs ({@link dev.hearsay.experiment.compare.SignedRank}), others as two
  * groups ({@link dev.hearsay.experiment.compare.RankSum}). No test assumes a distribution, and nothing is drawn by chance: the same
  * results give the same words.
+ *
+ * <p>Times have long tails and counts have ties, which rules out a t test. Hipparchus's exact signed-rank test is
+ * exponential and ignores ties, so the distribution is counted here. Tarone's rule runs before Holm's, or the many
+ * constant metrics would hide every change. Percentages compare means, so that a rare bad run is not called negligible.
  */
 @NullMarked
 package dev.hearsay.experiment.compare;

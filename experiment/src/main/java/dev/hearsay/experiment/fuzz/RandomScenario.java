@@ -7,7 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes whole scenario files from a number. What is how likely stands in {@code docs/simulator-fuzz.md}. */
+/**
+ * Makes whole scenario files from a number. Sizes and times are spread evenly over orders of magnitude.
+ *
+ * <p>It avoids settings under which a healthy member may be declared failed: no measured health, second opinions or
+ * buddy system, or suspicion multipliers below 3.
+ */
 public final class RandomScenario {
     /** Fewest members of a scenario. */
     public static final int FEWEST = 2;

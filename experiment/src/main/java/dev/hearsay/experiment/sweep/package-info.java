@@ -6,6 +6,10 @@
  * {@link dev.hearsay.experiment.sweep.Row} in a {@link dev.hearsay.experiment.sweep.RunLog}, and
  * {@link dev.hearsay.experiment.sweep.Results} are all rows in order. The results follow from the plan alone: who ran what, when
  * and in which order does not show in them.
+ *
+ * <p>The log needs no fsync, because a lost run is repeated. A resumed sweep repeats one stored run, because a trace
+ * hash identifies the code better than a snapshot's version does. Shards need no coordination, so any batch system can
+ * schedule them.
  */
 @NullMarked
 package dev.hearsay.experiment.sweep;

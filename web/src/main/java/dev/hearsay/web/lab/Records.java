@@ -2,7 +2,12 @@ package dev.hearsay.web.lab;
 
 import java.util.Arrays;
 
-/** What has happened, for a page: numbers in one array, {@value #STRIDE} for each thing. docs/lab.md has their meaning. */
+/**
+ * What has happened, for a page: numbers in one array, {@value #STRIDE} for each thing.
+ *
+ * <p>Records describe changes. At time 0 all processes are up and believed alive, and none has the rumor. A packet is
+ * recorded when it is sent. SWIM's streams are only counted.
+ */
 final class Records {
     /** Numbers of a record: kind, milliseconds, and four that depend on the kind. */
     static final int STRIDE = 6;
@@ -10,9 +15,19 @@ final class Records {
     /** Most records that may be asked for at a time. What happens at one moment is not torn apart, so that some more may come. */
     static final int MOST = 1_000_000;
 
+    /** Node, state (0 up, 1 paused, 2 down, 3 left). */
     static final int PROCESS = 0;
+
+    /** Node, standing (0 uninformed, 1 spreading, 2 quiet), source (-1 for itself). */
     static final int RUMOR = 1;
+
+    /** Observer, member, belief (0 alive, 1 suspect, 2 failed, 3 left, 4 unknown), accuser or -1. */
     static final int BELIEF = 2;
+
+    /**
+     * Sender, receiver, arrival in ms (-1 if lost), class: 0 rumor, 1 announcement, digest or request, 2 ping, 3 ack,
+     * 4 indirect ping, 5 membership news, 6 stream, 7 from the server.
+     */
     static final int PACKET = 3;
 
     private static final int FIRST_CAPACITY = 1024;

@@ -1,4 +1,10 @@
-/** How a step behaves: it begins when it comes into view, stands still when it goes, and says what is so. */
+/**
+ * How a step behaves: it begins when it comes into view, stands still when it goes, and says what is so.
+ *
+ * Each step is a file in this folder with settings, pace, controls, automatic actions (`plot`) and `tell`, which
+ * describes the moment shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser
+ * tests rely on data-state, data-role, data-figure and data-control.
+ */
 import { frame } from "./frame.js";
 import { number, text } from "./language.js";
 import { Show } from "./show.js";
