@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The house rules, applied to this repository. Each message says what to do and why; STYLE.md has them on one page. */
+/** The house rules, applied to this repository. Each message says what to do and why; CONTRIBUTING.md lists them. */
 class TidyTest {
     /** What a program wrote or will read byte for byte. */
     private static final Pattern GOLDEN = Pattern.compile("/resources/|src/test/transcripts/");

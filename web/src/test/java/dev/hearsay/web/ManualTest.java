@@ -9,9 +9,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ManualTest {
@@ -47,8 +50,11 @@ class ManualTest {
         List<String> documents = site.paths().stream()
                 .filter(path -> path.equals("README.html") || path.startsWith("docs/"))
                 .toList();
-        assertTrue(documents.contains("docs/decisions/001-sans-io-core.html"), documents.toString());
-        assertTrue(documents.size() > 40, documents.toString());
+        try (Stream<Path> files = Files.list(Path.of("../docs"))) {
+            files.map(file -> "docs/" + file.getFileName())
+                    .filter(Manual::isSource)
+                    .forEach(source -> assertTrue(documents.contains(Manual.pageOf(source)), source));
+        }
         for (String path : documents) {
             Matcher link =
                     Pattern.compile("(?:href|src)=\"([^\"#:]+)(#[^\"]*)?\"").matcher(text(site, path));
