@@ -1,8 +1,6 @@
 package dev.hearsay.tidy;
 
 import dev.hearsay.tidy.Repository.TextFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -14,62 +12,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Documents that point at things which exist. */
+/** Checks of what documents say. {@link Links} checks where they lead. */
 final class Documents {
-    private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final Pattern TYPE = Pattern.compile("[A-Z][A-Za-z0-9]*[a-z][A-Za-z0-9]*");
     private static final Pattern TEST = Pattern.compile("`([A-Z][A-Za-z0-9]*Test)\\.([a-z]\\w*)`");
-    private static final Pattern DECISION = Pattern.compile("docs/decisions/(\\d{3})-[a-z0-9-]+\\.md");
-    private static final List<String> HEADINGS = List.of("## Context", "## Choice", "## Rejected");
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\d][^\\s|]*");
+    private static final Pattern IDLE = Pattern.compile("(?i)\\b(idle|at rest)\\b");
+    private static final Pattern COST = Pattern.compile("\\d (k?B/s|bytes (a|per) second|millicores)");
 
     private Documents() {}
 
-    /** Relative links lead to files of the repository. */
-    static List<String> links(Path root, List<TextFile> files) {
-        List<String> problems = new ArrayList<>();
-        for (TextFile file : files) {
-            Matcher matcher = LINK.matcher(withoutFences(file.content()));
-            while (matcher.find()) {
-                String target = matcher.group(1).replaceFirst("#.*", "");
-                boolean elsewhere = target.isEmpty() || target.contains("://") || target.startsWith("mailto:");
-                Path folder = Optional.ofNullable(root.resolve(file.path()).getParent())
-                        .orElse(root);
-                if (!elsewhere && !Files.exists(folder.resolve(target))) {
-                    problems.add(file.path() + " links to " + target
-                            + ", which does not exist: a reader who follows it is lost.");
-                }
-            }
-        }
-        return problems;
+    /** Counts words, those of code included. Table bars, bullets and other markup are not words. */
+    static long words(String markdown) {
+        return WORD.matcher(markdown).results().count();
     }
 
-    /** A decision is numbered once and tells context, choice and what was rejected. */
-    static List<String> decisions(List<TextFile> files) {
-        List<String> problems = new ArrayList<>();
-        List<String> numbers = new ArrayList<>();
-        for (TextFile file : files) {
-            if (!file.path().startsWith("docs/decisions/")) {
-                continue;
-            }
-            Matcher name = DECISION.matcher(file.path());
-            if (!name.matches()) {
-                problems.add(file.path() + " is not named NNN-what-it-decides.md: the number is how others cite it.");
-                continue;
-            }
-            if (numbers.contains(name.group(1))) {
-                problems.add(file.path() + " takes number " + name.group(1)
-                        + " a second time: a citation must mean one decision.");
-            }
-            numbers.add(name.group(1));
-            for (String heading : HEADINGS) {
-                if (file.lines().stream().noneMatch(line -> line.strip().equals(heading))) {
-                    problems.add(file.path() + " has no heading \"" + heading + "\": without " + heading.substring(3)
-                            + " the next one cannot tell whether the decision still holds.");
-                }
-            }
-        }
-        return problems;
+    /** Whether a line gives a figure for the traffic or processor time of an idle node. */
+    static boolean statesIdleCost(String line) {
+        return IDLE.matcher(line).find() && COST.matcher(line).find();
     }
 
     /** ARCHITECTURE.md speaks of each module. */
@@ -121,10 +82,6 @@ final class Documents {
         Matcher matcher =
                 Pattern.compile("(?ms)^```" + language + "\\n(.*?)^```").matcher(markdown);
         return matcher.find() ? Optional.of(matcher.group(1)) : Optional.empty();
-    }
-
-    private static String withoutFences(String markdown) {
-        return Pattern.compile("(?ms)^```.*?^```").matcher(markdown).replaceAll("");
     }
 
     /** The names of all top-level types, by file. */

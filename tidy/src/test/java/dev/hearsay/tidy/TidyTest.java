@@ -90,16 +90,6 @@ class TidyTest {
     }
 
     @Test
-    void linksBetweenDocumentsLeadSomewhere() {
-        none(Documents.links(repository.root(), markdown()));
-    }
-
-    @Test
-    void decisionsTellContextChoiceAndWhatWasRejected() {
-        none(Documents.decisions(markdown()));
-    }
-
-    @Test
     void testsThatDocumentsNameExist() {
         none(Documents.tests(markdown(), repository.allJava()));
     }

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** No test, but a program with their class path: writes the baseline of a release. docs/compatibility.md says how to call it. */
+/** No test, but a program with their class path: writes the baseline of a release. CONTRIBUTING.md says how to call it. */
 class BaselineWriter {
     @Test
     @EnabledIfSystemProperty(named = "baseline", matches = ".+", disabledReason = "writes only when told to")

@@ -1,0 +1,67 @@
+package dev.hearsay.tidy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.tidy.Repository.TextFile;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** This repository's manual stays short, connected and consistent. */
+class ManualRulesTest {
+    private static final Repository REPOSITORY = Repository.here();
+    private static final List<TextFile> FILES = REPOSITORY.text();
+    private static final List<TextFile> DOCUMENTS =
+            FILES.stream().filter(file -> file.path().endsWith(".md")).toList();
+    private static final Links LINKS = new Links(REPOSITORY.root(), DOCUMENTS);
+
+    @Test
+    void linksLeadToFilesAndHeadingsThatExist() {
+        none(DOCUMENTS.stream().flatMap(LINKS::deadLinks));
+    }
+
+    @Test
+    void pagesNamedInCodeAndMessagesExist() {
+        // LinksTest names missing pages on purpose.
+        none(FILES.stream()
+                .filter(file -> !file.name().equals("LinksTest.java"))
+                .flatMap(LINKS::deadMentions));
+    }
+
+    @Test
+    void theIndexListsEveryPage() {
+        String index = REPOSITORY.read("docs/README.md");
+        none(under("docs/")
+                .filter(page -> !page.name().equals("README.md") && !index.contains("](" + page.name() + ")"))
+                .map(page -> "docs/README.md does not list " + page.path()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"README.md, 650", "CONTRIBUTING.md, 1300", "docs/README.md, 200"})
+    void documentsStayWithinTheirWordBudget(String path, int budget) {
+        long words =
+                under(path).mapToLong(page -> Documents.words(page.content())).sum();
+        assertTrue(words > 0 && words <= budget, path + " has " + words + " words; its budget is " + budget);
+    }
+
+    @Test
+    void onlyThePerformancePageSaysWhatAnIdleNodeCosts() {
+        none(Stream.of("docs/", "bench/", "ARCHITECTURE.md")
+                .flatMap(ManualRulesTest::under)
+                .filter(page -> !page.path().equals("docs/performance.md"))
+                .flatMap(page -> page.lines().stream()
+                        .filter(Documents::statesIdleCost)
+                        .map(line -> page.path() + " should link to docs/performance.md instead of: " + line)));
+    }
+
+    private static Stream<TextFile> under(String path) {
+        return DOCUMENTS.stream().filter(document -> document.path().startsWith(path));
+    }
+
+    private static void none(Stream<String> problems) {
+        assertEquals("", String.join("\n", problems.toList()));
+    }
+}
