@@ -12,6 +12,8 @@
   <name>Hearsay pages in a browser</name>
   <description>Tests of the dashboard, the lab and the explainer in a real Chromium, beside real agents.</description>
 
+  <!-- Selenium drives the installed Chromium, whereas Playwright needs its own browser and Node.js.
+       Screenshots go to target/pictures. They are not compared, because fonts differ between machines. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

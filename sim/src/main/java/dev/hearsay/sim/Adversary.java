@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A host that follows no protocol: it sends any packet, from any address, to any node, and asks anything over streams. No
- * cut and no loss holds it up. What others send, it sees as a {@link Simulation.Listener}.
+ * A host that ignores the protocol. It can send any packet from any address and make any stream request. Cuts and loss
+ * do not affect it. Use a {@link Simulation.Listener} to see what others send.
  */
 public final class Adversary {
     private final Engine engine;
@@ -30,12 +30,12 @@ public final class Adversary {
         engine.carrier().inject(source, to, sequence++, message, delay.toNanos());
     }
 
-    /** Opens a stream and asks; it arrives at once, and nothing happens if no process runs there. */
+    /** Sends a stream request, which arrives at once. Does nothing if the target is down. */
     public void ask(SimNode to, StreamMessage request) {
         engine.add(new Question(to, engine.carry(to, to, request)));
     }
 
-    /** What has come back over its streams. */
+    /** Returns the replies to its stream requests. */
     public List<StreamMessage> replies() {
         return List.copyOf(replies);
     }

@@ -4,8 +4,8 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 
 /**
- * What happens to a message between sender and receiver: nothing, or encoding and decoding by the code that sockets use.
- * A codec that is right leaves the trace hash as it is.
+ * Carries a message from sender to receiver, optionally through the real encoding. A correct codec does not change the
+ * trace hash.
  */
 public interface Codec {
     /** Hands messages over as they are. */
@@ -21,9 +21,9 @@ public interface Codec {
         }
     };
 
-    /** What the receiver gets of a packet. */
+    /** Returns the packet as the receiver decodes it. */
     Message packet(SimNode from, SimNode to, Message message);
 
-    /** What the receiver gets of a stream's request or reply. */
+    /** Returns a stream's request or reply as the receiver decodes it. */
     StreamMessage stream(SimNode from, SimNode to, StreamMessage message);
 }

@@ -3,11 +3,11 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 
-/** Something that the application on a machine has its node do. */
+/** An application's call to its node. */
 @FunctionalInterface
 public interface Command {
     /**
-     * Does it.
+     * Runs the command on the node.
      *
      * @param node the machine's node
      * @param now its clock

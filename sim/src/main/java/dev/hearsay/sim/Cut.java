@@ -3,7 +3,7 @@ package dev.hearsay.sim;
 import java.util.BitSet;
 import java.util.Collection;
 
-/** Something that the scenario has cut in the network, made by {@link Cuts}: it stays cut until it is healed. */
+/** A network cut made by {@link Cuts}. It lasts until it is healed. */
 public final class Cut {
     private final Faults faults;
     private final String text;
@@ -53,7 +53,7 @@ public final class Cut {
         this.most = most;
     }
 
-    /** Repairs this one, and no other; nothing happens if it is healed already. */
+    /** Heals only this cut. Does nothing if it is already healed. */
     public void heal() {
         faults.heal(this);
     }

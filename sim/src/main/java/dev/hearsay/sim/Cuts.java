@@ -36,21 +36,21 @@ public final class Cuts {
         return faults.cutLink(sim.node(one), sim.node(other));
     }
 
-    /** Packets do not get from the senders to the receivers, streams do: as behind a firewall that drops UDP. */
+    /** Drops packets from the senders to the receivers but lets streams pass, like a firewall that blocks UDP. */
     public Cut packets(Collection<SimNode> senders, Collection<SimNode> receivers) {
         return faults.cut(Cut.Stops.PACKETS, senders, receivers);
     }
 
     /**
-     * Neither packets nor connections get from the senders to the receivers; what the receivers connect themselves works, both
-     * ways. So it is with members that announce an address which nobody has.
+     * Blocks packets and connections from the senders to the receivers. Connections that the receivers open still work.
+     * This models members that advertise an unreachable address.
      */
     public Cut unasked(Collection<SimNode> senders, Collection<SimNode> receivers) {
         return faults.cut(Cut.Stops.WHAT_COMES_UNASKED, senders, receivers);
     }
 
     /**
-     * Packets between the two that are longer vanish: a path with a smaller MTU whose routers keep silent.
+     * Silently drops packets above the given length between the two sides, like a path with a small MTU.
      *
      * @param most bytes of UDP payload in the longest packet that arrives
      */
@@ -58,7 +58,7 @@ public final class Cuts {
         return faults.narrow(some, others, most);
     }
 
-    /** What is cut now, in the order in which it was made. */
+    /** Returns the active cuts, oldest first. */
     public List<Cut> now() {
         return faults.cuts();
     }

@@ -3,11 +3,11 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Message;
 import org.jspecify.annotations.Nullable;
 
-/** What flipped bits do to a packet. Only the wire format knows: {@link WireCodec} does, with the code that sockets use. */
+/** Decides the effect of flipped bits on a packet. {@link WireCodec} implements it with the real encoding. */
 @FunctionalInterface
 public interface Damage {
     /**
-     * What the receiver makes of a packet of which some bits were flipped on the way.
+     * Flips bits in a packet and returns what the receiver decodes.
      *
      * @param from who sent it
      * @param to where it arrives

@@ -1,6 +1,8 @@
 package dev.hearsay.sim;
 
-/** Something happened that must never happen, or what had to happen did not. The message says how to see it again. */
+/**
+ * Thrown when an invariant breaks or an awaited condition does not come true. The message says how to repeat the run.
+ */
 public final class InvariantViolation extends AssertionError {
     private static final long serialVersionUID = 1;
 

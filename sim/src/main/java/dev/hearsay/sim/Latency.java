@@ -9,10 +9,10 @@ import java.time.Duration;
 @FunctionalInterface
 public interface Latency {
 
-    /** The time on the way, in nanoseconds, 0 or more, for evenly distributed random bits. */
+    /** Maps uniform random bits to a latency in nanoseconds, 0 or more. */
     long nanos(long randomBits);
 
-    /** Always the same. */
+    /** Returns a constant latency. */
     static Latency fixed(Duration time) {
         long nanos = positive("latency", time);
         return bits -> nanos;
@@ -33,8 +33,8 @@ public interface Latency {
     }
 
     /**
-     * Mostly close to the least, sometimes far above: a Pareto distribution of shape 2, cut off. The median is 1.41
-     * times the least and the mean about twice; one packet in 100 takes 10 times the least, one in 10,000 takes 100 times.
+     * Returns a truncated Pareto distribution of shape 2. The median is 1.41 times the minimum and the mean about twice
+     * the minimum. One packet in 100 takes 10 times the minimum, and one in 10,000 takes 100 times.
      *
      * @throws IllegalArgumentException if a bound is negative or they are in the wrong order
      */

@@ -30,13 +30,13 @@ public record Network(
         long bandwidth,
         long queueBytes) {
 
-    /** Most that {@link #bandwidth} may be: a thousand times what the fastest adapters carry. */
+    /** The upper limit of {@link #bandwidth}. */
     public static final long MAX_BANDWIDTH = 100_000_000_000_000L;
 
-    /** What waits in an uplink of limited bandwidth unless said otherwise, in bytes: about what adapters and routers keep. */
+    /** The default size of an uplink's queue in bytes, typical of adapters and routers. */
     public static final long DEFAULT_QUEUE_BYTES = 256 << 10;
 
-    /** Most that {@link #queueBytes} may be. */
+    /** The upper limit of {@link #queueBytes}. */
     public static final long MAX_QUEUE_BYTES = 1_000_000_000;
 
     private static final Latency NO_LONGER = Latency.fixed(Duration.ZERO);
@@ -55,12 +55,12 @@ public record Network(
         amount("queueBytes", queueBytes, MAX_QUEUE_BYTES);
     }
 
-    /** A network that does nothing else to packets, and carries as much as there is. */
+    /** Creates a network with unlimited bandwidth and no added reordering or corruption. */
     public Network(Latency latency, double loss, double duplication) {
         this(latency, loss, duplication, 0, NO_LONGER, 0, 0, DEFAULT_QUEUE_BYTES);
     }
 
-    /** Half a millisecond there and back as a rule, 20 ms at worst; nothing is lost. */
+    /** Returns a lossless LAN. A round trip typically takes 0.5 ms, and at most 20 ms. */
     public static Network lan() {
         return new Network(Latency.heavyTailed(Duration.ofNanos(150_000), Duration.ofMillis(10)), 0, 0);
     }
@@ -90,13 +90,13 @@ public record Network(
         return new Network(other, loss, duplication, reordering, reorderBy, corruption, bandwidth, queueBytes);
     }
 
-    /** The same network, in which that share of packets, 0 to 1, takes longer by that much. */
+    /** Returns a copy that delays a share of packets, 0 to 1, by the given latency. */
     public Network withReordering(double share, Latency by) {
         return new Network(latency, loss, duplication, share, by, corruption, bandwidth, queueBytes);
     }
 
     /**
-     * The same network, in which that share of packets, 0 to 1, takes longer: by anything up to that, evenly distributed.
+     * Returns a copy that delays a share of packets, 0 to 1, by a uniform random time up to the given duration.
      *
      * @throws IllegalArgumentException if the share is out of range or the time negative
      */
@@ -112,7 +112,7 @@ public record Network(
         return new Network(latency, loss, duplication, reordering, reorderBy, share, bandwidth, queueBytes);
     }
 
-    /** The same network with another bandwidth of each uplink, in bytes a second; 0 for as much as there is. */
+    /** Returns a copy with this uplink bandwidth in bytes per second. 0 means unlimited. */
     public Network withBandwidth(long bytesPerSecond) {
         return new Network(latency, loss, duplication, reordering, reorderBy, corruption, bytesPerSecond, queueBytes);
     }

@@ -12,13 +12,13 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One machine of a simulation: a name, an address, and a process that may run, stand still or be gone. Change it through
- * {@link Simulation}; read it at any time between two calls to that.
+ * A simulated machine with a name, an address and a process that is running, paused or down. Change it through {@link
+ * Simulation}, and read it between those calls.
  */
 public final class SimNode {
     /**
-     * Packets that wait in the socket of a paused process; what comes after that is lost. About what Linux keeps by
-     * default: 208 KiB, in which a packet costs up to 2 KiB whatever its length.
+     * The number of packets that a paused process's socket buffers before it drops more. This approximates Linux's
+     * default of 208 KiB at up to 2 KiB per packet.
      */
     public static final int SOCKET_PACKETS = 128;
 
@@ -80,7 +80,7 @@ public final class SimNode {
         return name.length() > 1 && name.charAt(0) == 'n' ? index : -1;
     }
 
-    /** Its place in the simulation, from 0. */
+    /** Returns its index, from 0. */
     public int index() {
         return index;
     }
@@ -90,7 +90,7 @@ public final class SimNode {
         return name;
     }
 
-    /** Where it listens now. */
+    /** Returns its current address. */
     public Address address() {
         return address;
     }
@@ -100,7 +100,7 @@ public final class SimNode {
         return process != null;
     }
 
-    /** Whether its process stands still. */
+    /** Whether its process is paused. */
     public boolean isPaused() {
         return paused;
     }
@@ -124,12 +124,12 @@ public final class SimNode {
         return running().core();
     }
 
-    /** Whom it knows, itself included. */
+    /** Returns the members it knows, including itself. */
     public MemberTable members() {
         return core().members();
     }
 
-    /** What it believes of the member with that name; null if it knows none. */
+    /** Returns its view of the named member, or null if the member is unknown. */
     public @Nullable Member sees(String member) {
         return members().find(member);
     }
@@ -170,7 +170,7 @@ public final class SimNode {
         return streamBytesReceived;
     }
 
-    /** Packets, timers and what came over streams that wait for its process, which stands still, is blocked or slow. */
+    /** Returns the number of inputs queued for a paused, blocked or slow process. */
     public int inputsWaiting() {
         return inbox.size();
     }
@@ -180,7 +180,7 @@ public final class SimNode {
         return processor != null;
     }
 
-    /** How much faster than virtual time its clock runs, in millionths; below 0 if slower. */
+    /** Returns the clock's drift in parts per million. A slow clock has a negative drift. */
     public double drift() {
         return clock.ppm();
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * every JVM. Not thread-safe; simulations do not share anything, so several may run side by side.
  */
 public final class Simulation {
-    /** How often a condition is looked at while waiting for it, in virtual nanoseconds. */
+    /** The interval at which an awaited condition is checked, in virtual nanoseconds. */
     public static final long LOOK_NANOS = 10_000_000;
 
     /** How many nodes a complaint describes. */
@@ -48,7 +48,7 @@ public final class Simulation {
     }
 
     /**
-     * A simulation of that many machines, with the LAN preset, a LAN between them and seed 1 unless said otherwise.
+     * Returns a builder for that many machines. The defaults are the LAN preset, a LAN and seed 1.
      *
      * @throws IllegalArgumentException if the number is not 1 to {@value SimulationBuilder#MAX_NODES}
      */
@@ -61,7 +61,7 @@ public final class Simulation {
         starter.startAll();
     }
 
-    /** Hears what happens while time passes. It may read the simulation, but not change it. */
+    /** Observes a run. A listener may read the simulation but must not change it. */
     public interface Listener {
         /** A node told its application something. */
         default void onEvent(SimNode node, Event event) {}
@@ -108,20 +108,20 @@ public final class Simulation {
         return this;
     }
 
-    /** The node says goodbye, and stops when it has. */
+    /** Makes the node leave gracefully and then stop. */
     public Simulation leave(int node) {
         node(node).startLeaving();
         engine.command(node(node), "leave", (core, now, out) -> core.leave(now, out));
         return this;
     }
 
-    /** The node announces other metadata. */
+    /** Makes the node announce new metadata. */
     public Simulation updateMeta(int node, Bytes meta) {
         engine.command(node(node), "meta " + meta, (core, now, out) -> core.updateMeta(meta, now, out));
         return this;
     }
 
-    /** The application on the node does something else, as {@code what} in the trace; throws what the node throws. */
+    /** Runs a command on the node and records it as {@code what} in the trace. Exceptions from the node propagate. */
     public Simulation command(int node, String what, Command action) {
         engine.command(node(node), what, action);
         return this;
@@ -135,7 +135,7 @@ public final class Simulation {
         return this;
     }
 
-    /** The machine loses its power: from now on it does not answer anything. {@link #restart} gives it back. */
+    /** Cuts the machine's power. It answers nothing until {@link #restart}. */
     public Simulation powerOff(int node) {
         processes.powerOff(node(node));
         return this;
@@ -147,22 +147,22 @@ public final class Simulation {
         return this;
     }
 
-    /** Starts the process again under the same name, but at an address that nobody has had. */
+    /** Restarts the process under the same name at an unused address. */
     public Simulation restartElsewhere(int node) {
         processes.restart(node(node), starter.nextAddress());
         return this;
     }
 
-    /** The process stands still, as in a long garbage collection: it takes nothing and its timers wait. */
+    /** Pauses the process, as a long garbage collection does. Its inputs and timers wait. */
     public Simulation pause(int node) {
         processes.pause(node(node));
         return this;
     }
 
     /**
-     * The process goes on: first its driver reports the pause, then it takes what waited for it, all at this moment, in the
-     * order of an event loop: if a timer came first, all timers and then the packets; else a few packets, the timers, the
-     * rest. Of the packets, the first {@value SimNode#SOCKET_PACKETS} have waited and the others are lost.
+     * Resumes the process. The driver reports the pause, then delivers the queued inputs at once, as an event loop
+     * would. If a timer came first, all timers precede the packets. Otherwise a few packets precede the timers. Only
+     * the first {@value SimNode#SOCKET_PACKETS} packets were kept.
      */
     public Simulation resume(int node) {
         processes.resume(node(node));
@@ -178,16 +178,16 @@ public final class Simulation {
         return this;
     }
 
-    /** What waited to be sent leaves, and what waited to be read is taken; of both, only so many packets have waited. */
+    /** Unblocks the process and releases the packets in its bounded send and receive buffers. */
     public Simulation unblock(int node) {
         processes.unblock(node(node));
         return this;
     }
 
     /**
-     * From now on each input takes the machine that long, from zero, which is well again, to an hour: the next ones wait, of
-     * packets at most {@value SimNode#SOCKET_PACKETS}, and timers come late. What a process does about an input happens at the
-     * end of that time. It stays so when the process is started again.
+     * Sets the time the machine needs per input, from zero (healthy) to an hour. An input takes effect at the end of
+     * that time. Timers fire late, and at most {@value SimNode#SOCKET_PACKETS} packets wait. The setting survives a
+     * restart.
      *
      * @throws IllegalArgumentException if the time is out of range
      */
@@ -197,8 +197,8 @@ public final class Simulation {
     }
 
     /**
-     * From now on the machine's clocks, monotonic and of the wall, run faster by so many millionths, -500,000 to 500,000; below
-     * zero slower. They do not jump: the time that they have gained or lost stays.
+     * Sets the drift of the machine's monotonic and wall clocks, from -500,000 (slow) to 500,000 (fast) parts per
+     * million. The clocks keep the time they have gained or lost.
      *
      * @throws IllegalArgumentException if the drift is out of range
      */
@@ -209,66 +209,63 @@ public final class Simulation {
 
     // ---- faults of the network
 
-    /** Nothing gets from one side to the other any more, in neither direction. */
+    /** Blocks all traffic between the two sides. */
     public Simulation partition(Collection<SimNode> some, Collection<SimNode> others) {
         faults.partition(some, others);
         return this;
     }
 
-    /** Nothing that one of the senders sends gets to one of the receivers any more; the other direction works. */
+    /** Blocks traffic from the senders to the receivers. The other direction still works. */
     public Simulation cut(Collection<SimNode> senders, Collection<SimNode> receivers) {
         faults.cut(senders, receivers);
         return this;
     }
 
-    /** The senders' machines have no route to the receivers any more: they refuse each packet, and tell its sender. */
+    /** Removes the senders' routes to the receivers, so that each send fails with an error. */
     public Simulation loseRoutes(Collection<SimNode> senders, Collection<SimNode> receivers) {
         faults.loseRoutes(senders, receivers);
         return this;
     }
 
-    /** Nothing gets from one of the two to the other any more. As all others reach both, nobody may give either up. */
+    /** Cuts the link between two nodes. The others still reach both, so neither may be declared failed. */
     public Simulation cutLink(int one, int other) {
         faults.cutLink(node(one), node(other));
         return this;
     }
 
     /**
-     * From now on the machine loses that share, 0 to 1, of the packets that reach it, and of those that it sends; at 0 and
-     * 0 it is well again. Meanwhile the {@link Invariants} excuse whatever it does and others believe of it; but nobody else
-     * may declare a healthy member dead because of it.
+     * Sets the shares of incoming and outgoing packets that the machine loses, each 0 to 1. Two zeros restore it. The
+     * {@link Invariants} excuse its verdicts and verdicts about it, but no other node may declare a healthy member dead
+     * because of it.
      */
     public Simulation degrade(int node, double lossIn, double lossOut) {
         faults.degrade(node(node), lossIn, lossOut);
         return this;
     }
 
-    /** Something on the way breaks all held streams between the node and others. */
+    /** Breaks all held streams of the node. */
     public Simulation breakStreams(int node) {
         processes.breakStreams(node(node));
         return this;
     }
 
-    /** Every cut is repaired. */
+    /** Heals all cuts. */
     public Simulation heal() {
         faults.heal();
         return this;
     }
 
-    /** For cuts that are healed one by one, where several overlap. */
+    /** Returns a factory of cuts that can be healed separately. */
     public Cuts cuts() {
         return new Cuts(this, faults);
     }
 
-    /** From now on that share of packets, 0 to 1, is lost; between zones that have a network of their own nothing changes. */
+    /** Sets the packet loss, 0 to 1. Zones with their own network are not affected. */
     public Simulation loss(double share) {
         return network(engine.links().network().withLoss(share));
     }
 
-    /**
-     * From now on the network does something else to packets, but for zones that have one of their own; packets on their way
-     * are not affected.
-     */
+    /** Replaces the default network. Packets in flight and zones with their own network are not affected. */
     public Simulation network(Network next) {
         faults.network(next);
         return this;
@@ -280,7 +277,7 @@ public final class Simulation {
     }
 
     /**
-     * From now on those two zones have that network between them, in both directions; twice the same: inside that zone.
+     * Sets the network between two zones, in both directions. Pass one zone twice to set the network inside it.
      *
      * @throws IllegalArgumentException if there is no zone of that number
      */
@@ -312,7 +309,7 @@ public final class Simulation {
         return engine.links().queued(node, engine.now());
     }
 
-    /** Somebody who sends what no node would. Throws unless the simulation is {@link SimulationBuilder#hostile()}. */
+    /** Returns the adversary. Throws unless the simulation is {@link SimulationBuilder#hostile()}. */
     public Adversary adversary() {
         if (!settings.hostile) {
             throw new IllegalStateException("the simulation is not hostile: see SimulationBuilder.hostile()");
@@ -327,14 +324,14 @@ public final class Simulation {
         return Duration.ofNanos(engine.now());
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time. */
     public Simulation run(Duration time) {
         engine.runUntil(engine.now() + time.toNanos());
         return this;
     }
 
     /**
-     * Lets time pass until the condition holds, looking every {@value #LOOK_NANOS} ns.
+     * Advances time until the condition holds, checking every {@value #LOOK_NANOS} ns.
      *
      * @return how long it took
      * @throws InvariantViolation if it does not hold within that time
@@ -404,7 +401,7 @@ public final class Simulation {
         return this;
     }
 
-    /** From now on {@link #showTrace} shows nothing any more. */
+    /** Stops the output of {@link #showTrace}. */
     public Simulation hideTrace() {
         engine.trace().show(index -> false, line -> {});
         return this;
@@ -425,7 +422,7 @@ public final class Simulation {
         return checked == null ? 0 : checked.falseVerdicts();
     }
 
-    /** What the network and the nodes have done so far, all together. */
+    /** Returns the counters of the network and all nodes. */
     public Totals totals() {
         return engine.totals();
     }

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of a {@link Simulation}. Together with the calls that follow, they decide everything that happens. */
 public final class SimulationBuilder {
-    /** Most machines: as many as 10.0.0.0/8 leaves room for, with one restart elsewhere for each. */
+    /** The most machines. 10.0.0.0/8 has room for two addresses for each. */
     public static final int MAX_NODES = 8_000_000;
 
     private static final long WALL_START_MILLIS = 1_700_000_000_000L;
@@ -55,7 +55,7 @@ public final class SimulationBuilder {
     boolean forgetful;
 
     /**
-     * What a process says of itself.
+     * The metadata and versions that a process announces.
      *
      * @param meta its metadata, at most {@value Identity#MAX_META_BYTES} bytes
      * @param versions the protocol versions it announces
@@ -69,13 +69,13 @@ public final class SimulationBuilder {
         this.nodes = Bounds.range("nodes", nodes, 1, MAX_NODES);
     }
 
-    /** Everything random follows from it. */
+    /** Sets the seed of all random choices. Default 1. */
     public SimulationBuilder seed(long value) {
         seed = value;
         return this;
     }
 
-    /** How every node behaves. */
+    /** Sets the configuration of every node. */
     public SimulationBuilder config(Config value) {
         config = value;
         return this;
@@ -91,15 +91,14 @@ public final class SimulationBuilder {
         return this;
     }
 
-    /** What the network does while nothing is broken. */
+    /** Sets the initial network. */
     public SimulationBuilder network(Network value) {
         network = value;
         return this;
     }
 
     /**
-     * Which zone each machine is in, and where the network between zones is another one than {@link #network}; without, all
-     * are in zone 0.
+     * Assigns machines to zones, which may override {@link #network}. By default all are in zone 0.
      *
      * @throws IllegalArgumentException if they are not zones of as many members as there are machines
      */
@@ -112,52 +111,52 @@ public final class SimulationBuilder {
         return this;
     }
 
-    /** What packets cost; the wire format's sizes unless said otherwise. */
+    /** Sets how packet sizes are computed. The default is the wire format. */
     public SimulationBuilder sizes(Sizes value) {
         sizes = value;
         return this;
     }
 
-    /** What messages go through on their way; they are handed over as they are unless said otherwise. */
+    /** Sets the codec. By default messages are passed as objects. */
     public SimulationBuilder codec(Codec value) {
         codec = value;
         return this;
     }
 
-    /** What flipped bits do to a packet: must be said before a network may have {@link Network#corruption}. */
+    /** Sets the effect of flipped bits. Required for {@link Network#corruption}. */
     public SimulationBuilder damage(Damage value) {
         damage = value;
         return this;
     }
 
     /**
-     * What a process says of itself, unless said otherwise {@link Announced#PLAIN}: asked once for each start on that
-     * machine, so that a restart can be an upgrade.
+     * Sets what each process announces. It is called at each start, so a restart can be an upgrade. Default {@link
+     * Announced#PLAIN}.
      */
     public SimulationBuilder announces(Function<SimNode, Announced> value) {
         announced = value;
         return this;
     }
 
-    /** What members can do beyond memberlist; everything, unless said otherwise, whatever they announce. */
+    /** Sets which extensions to memberlist the members support. By default they support all, whatever they announce. */
     public SimulationBuilder peers(Peers value) {
         peers = value;
         return this;
     }
 
-    /** The layer above each node, asked for at each start of a process: Serf unless said otherwise. */
+    /** Supplies the layer above each node at each start. The default is Serf. */
     public SimulationBuilder delegates(Function<SimNode, Delegate> value) {
         delegates = value;
         return this;
     }
 
-    /** Which machines, by index, keep the shared state on disk when their process ends; none unless said otherwise. */
+    /** Selects, by index, the machines whose shared state survives a restart. Default: none. */
     public SimulationBuilder durable(IntPredicate value) {
         durable = value;
         return this;
     }
 
-    /** How far the wall clock of each machine is ahead, asked at each start of a process; they are right unless said otherwise. */
+    /** Supplies how far each wall clock is ahead, at each start. By default clocks are exact. */
     public SimulationBuilder clockErrors(Function<SimNode, Duration> value) {
         clockErrors = value;
         return this;
@@ -170,7 +169,7 @@ public final class SimulationBuilder {
                 + clockErrors.apply(node).toMillis();
     }
 
-    /** Where nodes keep their members: called once for each start of a process. Which table it is changes no trace. */
+    /** Supplies a member table at each start. The choice of table does not change the trace. */
     public SimulationBuilder tables(Function<SimNode, MemberTable> value) {
         tables = value;
         return this;
@@ -182,19 +181,15 @@ public final class SimulationBuilder {
         return this;
     }
 
-    /**
-     * Everybody knows everybody from the start, as if they had been together for long: nobody joins, nothing is news, and
-     * the periodic exchanges are in their usual rhythm. A cluster of ten thousand is up at once, without the hundred
-     * million messages of its joins.
-     */
+    /** Starts with a converged cluster. All members know each other, and none has to join. */
     public SimulationBuilder warm() {
         warm = true;
         return this;
     }
 
     /**
-     * Counts the bytes of streams: {@link SimNode#streamBytesSent}, {@link Totals#streamBytes}. That takes a look at all members
-     * in each push/pull, so it is off unless said. The trace is the same.
+     * Enables {@link SimNode#streamBytesSent} and {@link Totals#streamBytes}. Off by default, because it visits every
+     * member in each push/pull. The trace is the same.
      */
     public SimulationBuilder countStreams() {
         streamsCounted = true;
@@ -217,8 +212,8 @@ public final class SimulationBuilder {
     }
 
     /**
-     * There is an {@link Adversary}. Of the {@link Invariants}, those hold no longer that lies can break for a while: about
-     * incarnations, who is declared dead, and which members there are.
+     * Allows an {@link Adversary}. Disables the {@link Invariants} that forged messages can break temporarily: those
+     * about incarnations, failure verdicts and the set of members.
      */
     public SimulationBuilder hostile() {
         hostile = true;

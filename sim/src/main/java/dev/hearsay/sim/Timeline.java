@@ -7,13 +7,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets applications act on the machines of a simulation, in the same virtual time as their nodes: the way in for a driver above this one.
- * It hears of everything from the first start on; an application's process ends when it says so, also after it has left.
+ * Runs application code on simulated machines, in the virtual time of their nodes. Higher-level drivers build on it. It
+ * observes the run from the first start. A process runs until its application ends it, even after leaving.
  *
  * <p>Not thread-safe, like the simulation that it is given to ({@link SimulationBuilder#timeline}).
  */
 public final class Timeline {
-    /** Actions that may follow each other without any time passing: more are a loop that would never end. */
+    /** The most actions at one instant. More are treated as an endless loop. */
     public static final int MAX_AT_ONCE = 1_000_000;
 
     /** Before whatever nodes do at the same moment. */
@@ -78,8 +78,8 @@ public final class Timeline {
     }
 
     /**
-     * Has the action run on that machine after that time of its clock, whether or not a process of it runs; while the process stands still, the
-     * action waits. Of actions for the same moment on one machine, the one that was asked for first comes first.
+     * Schedules an action after a delay on the machine's clock. It runs even if the process is down, but waits during a
+     * pause. Simultaneous actions on one machine run in the order they were scheduled.
      */
     public void schedule(SimNode node, long delayNanos, Runnable action) {
         engine().add(new Action(engine().after(node, Math.max(0, delayNanos)), node, sequence++, action));
@@ -93,27 +93,30 @@ public final class Timeline {
         }
     }
 
-    /** Lets the next thing happen, if it does up to and including that moment; else time comes to that moment. Whether it did. */
+    /**
+     * Runs the next event and returns true if one is due by the given time, inclusive. Otherwise advances to that time
+     * and returns false.
+     */
     public boolean step(long until) {
         return engine().step(until);
     }
 
-    /** Writes into the trace what an application does. */
+    /** Records an application's action in the trace. */
     public void note(SimNode node, String what) {
         engine().trace().command(now(), node.index(), what);
     }
 
-    /** An application has its node do something; it is in the trace only with what follows from it. */
+    /** Calls the node on behalf of an application. Only the effects appear in the trace. */
     public void act(SimNode node, Command action) {
         engine().act(node, action);
     }
 
-    /** The node is about to say goodbye, so that others may believe it to have left. */
+    /** Declares that the node is about to leave, so others may report it as left. */
     public void leaving(SimNode node) {
         node.startLeaving();
     }
 
-    /** An application ends its node: the others find nobody there. */
+    /** Stops the node on behalf of its application. */
     public void end(SimNode node) {
         note(node, "close");
         Invariants checked = engine().invariants();
@@ -123,7 +126,7 @@ public final class Timeline {
         node.end(node.isLeaving());
     }
 
-    /** Something that must not happen, as the simulation tells of it: with the seed, the time, and the last inputs. */
+    /** Creates a violation that names the seed, the time and the last inputs. */
     public InvariantViolation violation(@Nullable SimNode node, String what) {
         return engine().violated(node, what);
     }

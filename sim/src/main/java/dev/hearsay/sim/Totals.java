@@ -1,7 +1,7 @@
 package dev.hearsay.sim;
 
 /**
- * What a simulation has done since it started, all nodes together.
+ * Counters for all nodes since the start of a simulation.
  *
  * @param inputs messages, timers and stream results that processes have taken
  * @param packets packets sent, whatever became of them

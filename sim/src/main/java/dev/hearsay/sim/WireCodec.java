@@ -13,8 +13,8 @@ import dev.hearsay.wire.WireException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes that sockets carry: encodes and decodes messages with the code of production, without encryption and label, and
- * flips bits of packets in between if it is asked to.
+ * Encodes and decodes messages with the production codec, without encryption or label. It can also flip bits in
+ * packets.
  *
  * <p>As a {@link Codec} it does so with every message, and throws {@link IllegalStateException} if a packet has not got the
  * size that {@link MemberlistSizes} promised, or cannot be read. As {@link Damage} it encodes only what is to be damaged. One
@@ -62,8 +62,8 @@ public final class WireCodec implements Codec, Damage {
     }
 
     /**
-     * Flips one to {@value #MOST_FLIPPED} bits, and reads what is left. What carries news has a checksum, as in production, and
-     * is refused; a ping, an indirect ping, an ack or a nack may be understood as something else.
+     * Flips one to {@value #MOST_FLIPPED} bits and decodes the result. Packets with news fail their checksum. A bare
+     * ping, indirect ping, ack or nack may decode as another message.
      */
     @Override
     public @Nullable Message packet(SimNode from, SimNode to, Message message, long bits) {

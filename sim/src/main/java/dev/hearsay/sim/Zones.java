@@ -6,14 +6,14 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Which members are near each other: each belongs to one zone, such as a rack or a region, and the network inside a zone, or
- * from one to another, may differ from the one of the whole simulation. Immutable.
+ * Assigns each member to a zone, such as a rack or a region. Networks within and between zones may differ from the
+ * simulation's default. Immutable.
  *
  * <p>Zones have numbers from 0. What the network from one zone to another is while the simulation runs:
  * {@link Simulation#network(int, int)}.
  */
 public final class Zones {
-    /** Most zones: the networks between them are a table of so many by so many. */
+    /** The most zones. The table of networks grows with the square of their number. */
     public static final int MAX_ZONES = 256;
 
     /** No zones: everybody is in zone 0, on the network of the whole simulation. */
@@ -33,7 +33,7 @@ public final class Zones {
     }
 
     /**
-     * Zones by the zone of each member, in the order of their index; as many zones as the highest number says.
+     * Creates zones from each member's zone number, in index order. The highest number decides the count.
      *
      * @throws IllegalArgumentException if there is no member, or a zone is not 0 to {@value #MAX_ZONES} - 1
      */
@@ -49,7 +49,7 @@ public final class Zones {
     }
 
     /**
-     * Zones of these sizes: the first so many members are in zone 0, the next in zone 1 and so on.
+     * Creates zones of these sizes and fills them in index order, starting with zone 0.
      *
      * @throws IllegalArgumentException if a size is below 1, or there are none, or more than {@value #MAX_ZONES}
      */
@@ -97,7 +97,10 @@ public final class Zones {
         return new Zones(count, zoneOf, all);
     }
 
-    /** The same zones with that network between those two, in both directions; or inside one, if it is twice the same. */
+    /**
+     * Returns a copy with this network between two zones, in both directions. Pass one zone twice to set the network
+     * inside it.
+     */
     public Zones between(int one, int other, Network network) {
         return oneWay(one, other, network).oneWay(other, one, network);
     }
@@ -120,7 +123,7 @@ public final class Zones {
         return count;
     }
 
-    /** How many members there are in all of them; 0 if nothing was said about zones. */
+    /** Returns the number of members in all zones, or 0 if no zones were set. */
     public int members() {
         return zoneOf.length;
     }

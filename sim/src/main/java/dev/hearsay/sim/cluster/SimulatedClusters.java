@@ -25,8 +25,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Machines with a node each, in virtual time: the {@link Cluster} that an application is given in production, for its tests. They are
- * called {@code n0}, {@code n1} and so on, and join each other by these names or by {@link #address}.
+ * A test fixture that runs one {@link Cluster} per machine in virtual time. Nodes are named {@code n0}, {@code n1} and
+ * so on, and join by name or by {@link #address}.
  *
  * <p>Everything happens on the caller's thread, and time passes only in {@link #run} and the {@code await} methods: there listeners are
  * called and futures complete, each at its moment, and one thing after the other. What an application does takes no time. Its own timers
@@ -77,7 +77,7 @@ public final class SimulatedClusters {
     }
 
     /**
-     * A fixture with that many machines, in a LAN, with the LAN preset and seed 1 unless said otherwise.
+     * Returns a builder for that many machines. The defaults are the LAN preset, a LAN and seed 1.
      *
      * @throws IllegalArgumentException if the number is not 1 or more
      */
@@ -122,8 +122,8 @@ public final class SimulatedClusters {
     }
 
     /**
-     * The node of the process that runs on that machine, or that ran there last. A process that was killed is told nothing any more, and
-     * what is asked of it fails; {@link #restart} gives a new one.
+     * Returns the node of the machine's latest process. A killed node gets no events, and calls to it fail. {@link
+     * #restart} creates a new one.
      *
      * @param node index of the machine, from 0
      */
@@ -146,10 +146,7 @@ public final class SimulatedClusters {
         return at(node).process().node().address().toString();
     }
 
-    /**
-     * The thread, of the process that runs on that machine, for an application's own tasks and timers: one, always the same. It ends with
-     * the process, and stands still with it.
-     */
+    /** Returns the process's single-threaded scheduler for application tasks. It pauses and ends with the process. */
     public ScheduledExecutorService scheduler(int node) {
         VirtualScheduler known = schedulers.get(node);
         VirtualScheduler scheduler = known == null ? new VirtualScheduler(at(node).process()) : known;
@@ -165,7 +162,8 @@ public final class SimulatedClusters {
     // ---- faults
 
     /**
-     * Kills the process, as {@code kill -9} does: its node, its listeners, its timers. No future of it completes any more.
+     * Kills the process with its node, listeners and timers, as {@code kill -9} does. Its pending futures never
+     * complete.
      *
      * @throws IllegalStateException if none runs
      */
@@ -186,19 +184,19 @@ public final class SimulatedClusters {
         return at(node);
     }
 
-    /** The process stands still, as in a long garbage collection: its node, its listeners, its timers. */
+    /** Pauses the process with its node, listeners and timers, as a long garbage collection does. */
     public SimulatedClusters pause(int node) {
         simulation.pause(node);
         return this;
     }
 
-    /** The process goes on, and does at once what has waited. */
+    /** Resumes the process, which handles its queued work at once. */
     public SimulatedClusters resume(int node) {
         simulation.resume(node);
         return this;
     }
 
-    /** Nothing gets from those machines to all others any more, nor back. */
+    /** Blocks all traffic between these machines and the rest. */
     public SimulatedClusters isolate(int... nodes) {
         List<SimNode> some = new ArrayList<>();
         for (int node : nodes) {
@@ -210,7 +208,7 @@ public final class SimulatedClusters {
         return this;
     }
 
-    /** Nothing gets from one side to the other any more, in neither direction. */
+    /** Blocks all traffic between the two sides. */
     public SimulatedClusters partition(Collection<Integer> some, Collection<Integer> others) {
         simulation.partition(machines(some), machines(others));
         return this;
@@ -220,25 +218,28 @@ public final class SimulatedClusters {
         return indices.stream().sorted().map(simulation::node).toList();
     }
 
-    /** Every cut is repaired. */
+    /** Heals all cuts. */
     public SimulatedClusters heal() {
         simulation.heal();
         return this;
     }
 
-    /** From now on that share of packets, 0 to 1, is lost. */
+    /** Sets the packet loss, 0 to 1. */
     public SimulatedClusters loss(double share) {
         simulation.loss(share);
         return this;
     }
 
-    /** From now on the network does something else to packets. */
+    /** Replaces the network. */
     public SimulatedClusters network(Network next) {
         simulation.network(next);
         return this;
     }
 
-    /** What is below: more faults of the network, the trace, its hash. Processes are crashed, restarted and ended through this class. */
+    /**
+     * Returns the underlying simulation, for more network faults and the trace. Crash, restart and end processes
+     * through this class only.
+     */
     public Simulation simulation() {
         return simulation;
     }
@@ -255,14 +256,14 @@ public final class SimulatedClusters {
         return settings.seed();
     }
 
-    /** Lets time pass. */
+    /** Advances virtual time. */
     public SimulatedClusters run(Duration time) {
         pass(timeline.now() + time.toNanos(), () -> false);
         return this;
     }
 
     /**
-     * Lets time pass until the future is done, and no longer.
+     * Advances time until the future completes.
      *
      * @return what it completed with
      * @throws InvariantViolation if it is not done within that time
@@ -277,7 +278,7 @@ public final class SimulatedClusters {
     }
 
     /**
-     * Lets time pass until the condition holds, looking every {@value Simulation#LOOK_NANOS} ns.
+     * Advances time until the condition holds, checking every {@value Simulation#LOOK_NANOS} ns.
      *
      * @return how long it took
      * @throws InvariantViolation if it does not hold within that time
@@ -286,7 +287,7 @@ public final class SimulatedClusters {
         return await("the condition does not hold", condition, within);
     }
 
-    /** The same, for a condition that has words for what is the case while it does not hold. */
+    /** Advances time until the condition holds, and describes the actual state if it does not. */
     public Duration await(String otherwise, BooleanSupplier condition, Duration within) {
         long start = timeline.now();
         long last = start + within.toNanos();

@@ -31,7 +31,7 @@ public final class SimulatedClustersBuilder {
         this.nodes = nodes;
     }
 
-    /** Everything random follows from it. Default 1. */
+    /** Sets the seed of all random choices. Default 1. */
     public SimulatedClustersBuilder seed(long value) {
         seed = value;
         return this;
@@ -68,8 +68,9 @@ public final class SimulatedClustersBuilder {
     }
 
     /**
-     * What is around messages in the beginning. It costs its bytes and can be changed as in production, also by {@link
-     * dev.hearsay.api.Cluster#keys()}; but nothing is encrypted, and a node without the key is understood all the same.
+     * Sets the initial wire settings. They count toward packet sizes and can change as in production, also through
+     * {@link dev.hearsay.api.Cluster#keys()}. Nothing is really encrypted, so a node without the key is still
+     * understood.
      */
     public SimulatedClustersBuilder wire(WireConfig value) {
         wire = value;
@@ -86,7 +87,7 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** Everybody knows everybody from the start, as if they had been together for long: nobody has to join. */
+    /** Starts with a converged cluster. All members know each other, and none has to join. */
     public SimulatedClustersBuilder together() {
         together = true;
         return this;

@@ -12,7 +12,7 @@ public final class InfectionCurve {
         this.times = times;
     }
 
-    /** How many nodes have heard in all; the first is the one that tells. */
+    /** Returns the number of informed nodes, including the source. */
     public int informed() {
         return times.length;
     }
@@ -41,7 +41,10 @@ public final class InfectionCurve {
         return times[Bounds.range("nodes", nodes, 1, times.length) - 1];
     }
 
-    /** The mean over all nodes that have heard but the first, in virtual nanoseconds; 0 if nobody has. */
+    /**
+     * Returns the mean arrival time over informed nodes other than the source, in virtual nanoseconds, or 0 if there
+     * are none.
+     */
     public double meanNanos() {
         double sum = 0;
         for (long time : times) {

@@ -52,8 +52,9 @@ public record RumorResult(
     }
 
     /**
-     * Rounds after which push reaches the last of all: log_{f+1} n + (ln n) / f (Pittel 1987, for a fan-out of 1; offset of about one round).
-     * There all who know send to {@code fanout} others in each round, for ever, all at the same time.
+     * Returns the rounds that push needs to reach every node: log_{f+1} n + (ln n) / f, to within about one round
+     * (Pittel 1987, for fan-out 1). In that model every informed node sends to {@code fanout} others in each
+     * synchronous round.
      *
      * @throws IllegalArgumentException if {@code nodes} or {@code fanout} is below 1
      */

@@ -82,7 +82,7 @@ public final class RumorRun {
         telling = nodes.fire(source, settings.mailed, out) ? 1 : 0;
     }
 
-    /** Lets time pass until everybody has heard, or nobody tells any more. */
+    /** Runs until all nodes are informed or all have stopped sending. */
     public RumorRun untilAllKnow() {
         while (informed < heardAt.length && (telling > 0 || inFlight > 0)) {
             step();
@@ -90,7 +90,7 @@ public final class RumorRun {
         return this;
     }
 
-    /** Lets time pass until nobody tells any more and nothing is on its way. */
+    /** Runs until all nodes have stopped sending and no packet is in flight. */
     public RumorRun untilSilent() {
         while (telling > 0 || inFlight > 0) {
             step();

@@ -22,7 +22,7 @@ import java.util.function.Function;
  * <p>Settings and seed decide everything that happens: the same give the same {@link RumorResult#traceHash}, on every JVM. Not thread-safe.
  */
 public final class RumorSpread {
-    /** Most nodes: what an event has bits for. */
+    /** The most nodes, limited by the bits of a packed event. */
     public static final int MAX_NODES = 1 << RumorRun.NODE_BITS;
 
     static final String NAME = "rumor";
@@ -42,7 +42,7 @@ public final class RumorSpread {
     }
 
     /**
-     * A rumor among that many nodes, with the LAN preset, a LAN between them and seed 1 unless said otherwise.
+     * Returns the settings of a rumor among that many nodes. The defaults are the LAN preset, a LAN and seed 1.
      *
      * @throws IllegalArgumentException if the number is not 2 to {@value #MAX_NODES}
      */
@@ -51,13 +51,13 @@ public final class RumorSpread {
         return new RumorSpread(nodes);
     }
 
-    /** Decides everything that is left to chance. Any value; 1 unless said otherwise. */
+    /** Sets the seed of all random choices. Default 1. */
     public RumorSpread seed(long value) {
         seed = value;
         return this;
     }
 
-    /** How every node behaves. Of it, what concerns spreading: gossip, forwarding, transmit limit, bytes of a packet. */
+    /** Sets every node's configuration. Only gossip, forwarding, the transmit limit and the packet size apply. */
     public RumorSpread config(Config value) {
         config = value;
         return this;
@@ -83,7 +83,7 @@ public final class RumorSpread {
     }
 
     /**
-     * Which node tells, 0 to the number of nodes less one; 0 unless said otherwise.
+     * Sets the index of the node that starts the rumor. Default 0.
      *
      * @throws IllegalArgumentException if it is not
      */
@@ -94,7 +94,7 @@ public final class RumorSpread {
     }
 
     /**
-     * Bytes of the event's payload, 32 unless said otherwise; its name has {@code rumor}'s five besides.
+     * Sets the payload size in bytes. Default 32. The name, {@code rumor}, adds five.
      *
      * @throws IllegalArgumentException below 0 or above {@value SerfConfig#MAX_USER_EVENT_BYTES}; what does not fit into a packet is
      *     refused by {@link #start}
@@ -105,10 +105,7 @@ public final class RumorSpread {
         return this;
     }
 
-    /**
-     * The node that tells does not send to 32 others at once besides, as a node in production does: what is left is the epidemic of the
-     * literature, from one.
-     */
+    /** Disables the source's direct mail to 32 members, which leaves the single-source epidemic of the literature. */
     public RumorSpread withoutMail() {
         mailed = false;
         return this;
@@ -136,7 +133,7 @@ public final class RumorSpread {
         return new RumorRun(this, payload);
     }
 
-    /** Runs until everybody has heard, or nobody tells any more. */
+    /** Runs until all nodes are informed or all have stopped sending. */
     public RumorResult run() {
         return start().untilAllKnow().result();
     }
