@@ -3,7 +3,9 @@ package dev.hearsay.sim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
+import java.util.BitSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Whether nodes see the cluster as it is. */
 public final class Agreement {
@@ -14,27 +16,26 @@ public final class Agreement {
      * {@link Simulation#awaitAgreement} waits for. Costs a look at each entry of each table, up to the first that is wrong.
      */
     public static boolean holds(Simulation sim) {
-        for (SimNode node : sim.nodes()) {
-            if (runs(node) && misses(node, sim.nodes())) {
-                return false;
-            }
-        }
-        return true;
+        return sim.nodes().stream().noneMatch(dissents(sim.nodes()));
     }
 
-    /** Whether the node misses one that runs, suspects one, or believes one alive that does not run. */
-    static boolean misses(SimNode node, List<SimNode> nodes) {
-        int running = 0;
-        for (SimNode other : nodes) {
-            running += runs(other) ? 1 : 0;
+    /** True of a node that runs and does not see the cluster as it is at this moment. */
+    static Predicate<SimNode> dissents(List<SimNode> nodes) {
+        BitSet running = new BitSet();
+        for (SimNode node : nodes) {
+            running.set(node.index(), runs(node));
         }
-        MemberTable table = node.members();
-        if (table.live() != running) {
+        return node -> runs(node) && misses(node.members(), running);
+    }
+
+    /** Whether the table misses one that runs, suspects one, or has one alive that does not run. */
+    private static boolean misses(MemberTable table, BitSet running) {
+        if (table.live() != running.cardinality()) {
             return true;
         }
         for (int i = 0; i < table.size(); i++) {
             Member member = table.at(i);
-            if (member.state().live() && (member.state() != MemberState.ALIVE || !runs(member.name(), nodes))) {
+            if (member.state().live() && (member.state() != MemberState.ALIVE || !runs(member.name(), running))) {
                 return true;
             }
         }
@@ -42,9 +43,9 @@ public final class Agreement {
     }
 
     /** Whether there is a node of that name, and it runs: an adversary may have invented the member. */
-    private static boolean runs(String name, List<SimNode> nodes) {
+    private static boolean runs(String name, BitSet running) {
         int index = SimNode.indexOf(name);
-        return index >= 0 && index < nodes.size() && runs(nodes.get(index));
+        return index >= 0 && running.get(index);
     }
 
     private static boolean runs(SimNode node) {

@@ -1,7 +1,9 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.SummedTable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -14,14 +16,19 @@ import org.jspecify.annotations.Nullable;
  * never more than the nodes together hold at one moment. Names keep their numbers.
  */
 final class Beliefs {
+    /** In place of the number of a name: more than one member has had the address. */
+    static final int SEVERAL = -2;
+
     private static final int FIRST_CAPACITY = 64;
     private static final int NONE = -1;
 
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<Belief, Integer> byValue = new HashMap<>();
+    private final Map<Address, Integer> residents = new HashMap<>();
     // By number of the belief.
     private @Nullable Belief[] beliefs = new Belief[FIRST_CAPACITY];
     private int[] holders = new int[FIRST_CAPACITY];
+    private long[] hashes = new long[FIRST_CAPACITY];
     private int[] free = new int[FIRST_CAPACITY];
     private int freed;
     private int made;
@@ -44,6 +51,21 @@ final class Beliefs {
         return byValue.size();
     }
 
+    /** How many names have a number. */
+    int names() {
+        return numbers.size();
+    }
+
+    /** The number of the only member that was ever believed to be at that address; -1 if none was, or {@link #SEVERAL}. */
+    int resident(Address address) {
+        return residents.getOrDefault(address, NONE);
+    }
+
+    /** The {@link SummedTable#hash} of that belief. */
+    long hash(int belief) {
+        return hashes[belief];
+    }
+
     /** The number of the name, from 0; -1 if it has none. */
     int number(String name) {
         Integer known = numbers.get(name);
@@ -52,11 +74,12 @@ final class Beliefs {
 
     /** The number of the name, which gets one if it has none. */
     int add(String name) {
-        int number = numbers.size();
-        Integer known = numbers.putIfAbsent(name, number);
-        if (known != null) {
+        int known = number(name);
+        if (known >= 0) {
             return known;
         }
+        int number = numbers.size();
+        numbers.put(name, number);
         if (number == latest.length) {
             latest = Arrays.copyOf(latest, number * 2);
         }
@@ -68,7 +91,7 @@ final class Beliefs {
     int hold(int number, Member member) {
         int last = latest[number];
         if (last == NONE || !is(last, member)) {
-            last = find(new Belief(member));
+            last = find(member);
             latest[number] = last;
         }
         holders[last]++;
@@ -107,7 +130,8 @@ final class Beliefs {
                 && known.damped == member.damped();
     }
 
-    private int find(Belief belief) {
+    private int find(Member member) {
+        Belief belief = new Belief(member);
         Integer known = byValue.get(belief);
         if (known != null) {
             return known;
@@ -116,8 +140,11 @@ final class Beliefs {
         if (number == beliefs.length) {
             beliefs = Arrays.copyOf(beliefs, number * 2);
             holders = Arrays.copyOf(holders, number * 2);
+            hashes = Arrays.copyOf(hashes, number * 2);
         }
         beliefs[number] = belief;
+        hashes[number] = SummedTable.hash(member);
+        residents.merge(member.address(), number(member.name()), (one, other) -> one.equals(other) ? one : SEVERAL);
         byValue.put(belief, number);
         return number;
     }

@@ -11,9 +11,7 @@ import dev.hearsay.core.Timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Virtual time and what happens in it: takes one occurrence after the other and hands it to the node it concerns. */
@@ -25,7 +23,7 @@ final class Engine {
     private final Trace trace = new Trace();
     private final Digest digest = new Digest();
     private final List<SimNode> nodes = new ArrayList<>();
-    private final Map<Address, SimNode> byAddress = new HashMap<>();
+    private final Addresses addresses = new Addresses();
     private final List<Simulation.Listener> listeners = new ArrayList<>();
     private final long seed;
     private final Config config;
@@ -54,7 +52,7 @@ final class Engine {
     /** Adds a machine; no process runs there yet. */
     void add(SimNode node) {
         nodes.add(node);
-        byAddress.put(node.address(), node);
+        addresses.taken(node);
     }
 
     void check(Invariants checked) {
@@ -97,16 +95,20 @@ final class Engine {
         return traffic.totals(inputs);
     }
 
+    /** An address that no machine has had. */
+    Address nextAddress() {
+        return addresses.next();
+    }
+
     /** The machine that has the address, or null. */
     @Nullable SimNode at(Address address) {
-        return byAddress.get(address);
+        return addresses.at(address);
     }
 
     /** The machine gives its address up for another. */
     void move(SimNode node, Address next) {
-        byAddress.remove(node.address());
         node.moveTo(next);
-        byAddress.put(next, node);
+        addresses.taken(node);
     }
 
     void add(Occurrence occurrence) {
@@ -286,7 +288,7 @@ final class Engine {
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).onSent(from, to, message);
         }
-        SimNode target = byAddress.get(to);
+        SimNode target = addresses.at(to);
         if (target == null) {
             traffic.packetsMissed++;
             return;

@@ -1,41 +1,46 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ZonedMemberTable;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The member table of a simulated node. What nodes believe of each other is nearly the same everywhere, so the beliefs
- * themselves are kept once for all nodes, in {@link Beliefs}, and a table holds numbers: an entry costs 12 bytes, and 8 more
- * where it has a time of its own. It does exactly what the table of production does.
+ * themselves are kept once for all nodes, in {@link Beliefs}, and a table holds numbers. It does exactly what the table of
+ * production does.
  *
- * <p>That saves memory, so that ten thousand nodes can know each other, and time: a thousand nodes that know a thousand
- * members each have a million entries, far more than a processor's caches hold. With records and an index per node, almost
- * every step of every lookup waits for memory; here, only the last does.
+ * <p>The numbers are stored as differences from those of a warm start: the first belief about each member, the node itself
+ * in front, and the others in the order of their numbers. So an entry costs one bit until it changes or moves. A table in
+ * which many have costs 12 bytes an entry, and 8 more where entries have times of their own.
  */
 final class SharedTable extends ZonedMemberTable {
-    private static final int FIRST_CAPACITY = 8;
-    private static final int UNKNOWN = -1;
-
     private final Beliefs beliefs;
-    // By number of the name: what is believed of the member, and where it stands in the order.
-    private int[] belief = new int[FIRST_CAPACITY];
-    private int[] place = new int[FIRST_CAPACITY];
+    // By number of the name: whether the member is known, what is believed of it, and where it stands in the order.
+    private final BitSet known = new BitSet();
+    private final CompactInts belief = new CompactInts();
+    private final CompactInts place = new CompactInts();
     private final CompactTimes since = new CompactTimes();
     // By place: the number of the name.
-    private int[] order = new int[FIRST_CAPACITY];
+    private final CompactInts order = new CompactInts();
+    /** The number of the member that entered the empty table: the node itself. */
+    private int own;
 
     SharedTable(Beliefs beliefs) {
         this.beliefs = beliefs;
-        Arrays.fill(belief, UNKNOWN);
     }
 
     @Override
     public Member at(int index) {
-        return member(order[Objects.checkIndex(index, size())]);
+        return member(numberAt(Objects.checkIndex(index, size())));
+    }
+
+    @Override
+    public long hashAt(int index) {
+        return beliefs.hash(beliefOf(numberAt(Objects.checkIndex(index, size()))));
     }
 
     @Override
@@ -45,29 +50,32 @@ final class SharedTable extends ZonedMemberTable {
     }
 
     @Override
+    public @Nullable Member find(Address address) {
+        int number = beliefs.resident(address);
+        if (number == Beliefs.SEVERAL) {
+            return super.find(address);
+        }
+        Member member = knows(number) ? member(number) : null;
+        return member != null && member.address().equals(address) ? member : null;
+    }
+
+    @Override
     public void put(Member member) {
         int number = beliefs.add(member.name());
-        if (number >= belief.length) {
-            int before = belief.length;
-            int capacity = Math.max(number + 1, before + (before >> 1));
-            belief = Arrays.copyOf(belief, capacity);
-            Arrays.fill(belief, before, capacity, UNKNOWN);
-            place = Arrays.copyOf(place, capacity);
-        }
-        int held = belief[number];
-        belief[number] = beliefs.hold(number, member);
+        int held = beliefOf(number);
+        belief.set(number, beliefs.hold(number, member) - number);
         since.set(number, member.since());
-        if (held != UNKNOWN) {
+        if (knows(number)) {
             MemberState before = beliefs.member(held, 0).state();
             beliefs.release(held);
-            moved(place[number], before, member.state());
+            moved(placeOf(number), before, member.state());
             return;
         }
-        if (size() == order.length) {
-            order = Arrays.copyOf(order, size() + (size() >> 1));
+        if (size() == 0) {
+            own = number;
         }
-        order[size()] = number;
-        place[number] = size();
+        known.set(number);
+        stand(number, size());
         entered(member.state());
     }
 
@@ -75,34 +83,59 @@ final class SharedTable extends ZonedMemberTable {
     public void remove(String name) {
         int number = beliefs.number(name);
         if (knows(number)) {
-            leaves(place[number], member(number).state());
-            beliefs.release(belief[number]);
-            belief[number] = UNKNOWN;
+            leaves(placeOf(number), member(number).state());
+            beliefs.release(beliefOf(number));
+            known.clear(number);
         }
     }
 
     @Override
     protected void exchange(int first, int second) {
-        int a = order[first];
-        int b = order[second];
-        order[first] = b;
-        order[second] = a;
-        place[b] = first;
-        place[a] = second;
+        if (first != second) {
+            int displaced = numberAt(first);
+            stand(numberAt(second), first);
+            stand(displaced, second);
+        }
     }
 
     /** The table is used no more: the beliefs that only it held can be forgotten. */
     void close() {
         while (size() > 0) {
-            remove(member(order[size() - 1]).name());
+            remove(at(size() - 1).name());
         }
     }
 
     private boolean knows(int number) {
-        return number >= 0 && number < belief.length && belief[number] != UNKNOWN;
+        // Most tables know everybody, and need not wait for the bit to come from memory.
+        return number >= 0 && (size() == beliefs.names() || known.get(number));
     }
 
     private Member member(int number) {
-        return beliefs.member(belief[number], since.get(number));
+        return beliefs.member(beliefOf(number), since.get(number));
+    }
+
+    private int beliefOf(int number) {
+        return number + belief.get(number);
+    }
+
+    private int numberAt(int index) {
+        return warmNumber(index) + order.get(index);
+    }
+
+    private int placeOf(int number) {
+        return warmPlace(number) + place.get(number);
+    }
+
+    private void stand(int number, int index) {
+        order.set(index, number - warmNumber(index));
+        place.set(number, index - warmPlace(number));
+    }
+
+    private int warmNumber(int index) {
+        return index == 0 ? own : index <= own ? index - 1 : index;
+    }
+
+    private int warmPlace(int number) {
+        return number == own ? 0 : number < own ? number + 1 : number;
     }
 }

@@ -336,7 +336,7 @@ public final class SimNode {
 
     /** How long the oldest unsent packet has waited; 0 if there is none. */
     long unsentFor(long now) {
-        return unsent.isEmpty() ? 0 : now - unsentSince;
+        return !blocked || unsent.isEmpty() ? 0 : now - unsentSince;
     }
 
     /** What waited to be sent, in order; the process can send and receive again. */

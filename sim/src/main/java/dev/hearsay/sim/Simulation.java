@@ -149,7 +149,7 @@ public final class Simulation {
 
     /** Restarts the process under the same name at an unused address. */
     public Simulation restartElsewhere(int node) {
-        processes.restart(node(node), starter.nextAddress());
+        processes.restart(node(node), engine.nextAddress());
         return this;
     }
 
@@ -354,8 +354,12 @@ public final class Simulation {
 
     /** Waits until every node that runs knows that many live members, itself included. See {@link #runUntil}. */
     public Duration awaitAllSee(int live, Duration within) {
-        return awaitNone(
-                node -> node.members().live() != live, within, "not everybody sees " + live + " live members: ");
+        Predicate<SimNode> wrong =
+                node -> node.isUp() && !node.isPaused() && node.members().live() != live;
+        return runUntil(
+                () -> engine.nodes().stream().noneMatch(wrong),
+                within,
+                () -> "not everybody sees " + live + " live members: " + describe(wrong));
     }
 
     /**
@@ -363,14 +367,8 @@ public final class Simulation {
      * live. See {@link #runUntil}.
      */
     public Duration awaitAgreement(Duration within) {
-        return awaitNone(node -> Agreement.misses(node, nodes()), within, "no agreement: ");
-    }
-
-    /** Waits until that is true of no node that runs. */
-    private Duration awaitNone(Predicate<SimNode> wrong, Duration within, String complaint) {
-        Predicate<SimNode> runsWrong = node -> node.isUp() && !node.isPaused() && wrong.test(node);
         return runUntil(
-                () -> engine.nodes().stream().noneMatch(runsWrong), within, () -> complaint + describe(runsWrong));
+                () -> Agreement.holds(this), within, () -> "no agreement: " + describe(Agreement.dissents(nodes())));
     }
 
     private String describe(Predicate<SimNode> wrong) {

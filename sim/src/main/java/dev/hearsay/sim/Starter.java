@@ -1,6 +1,5 @@
 package dev.hearsay.sim;
 
-import dev.hearsay.core.Address;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Claim;
@@ -11,13 +10,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Sets machines up, and starts processes on them. */
 final class Starter {
-    private static final int PORT = 7946;
-
     private final Engine engine;
     private final SimulationBuilder settings;
     private final Beliefs beliefs = new Beliefs();
     private final @Nullable SharedTable[] tables;
-    private int addresses;
 
     Starter(Engine engine, SimulationBuilder settings) {
         this.engine = engine;
@@ -29,7 +25,7 @@ final class Starter {
         for (int i = 0; i < settings.nodes; i++) {
             // Any origin will do for a monotonic clock: different ones show whether somebody compares them.
             long origin = Prng.mix(settings.seed ^ Prng.mix(i + 1L)) >>> 24;
-            engine.add(new SimNode(i, nextAddress(), origin, settings.durable.test(i)));
+            engine.add(new SimNode(i, engine.nextAddress(), origin, settings.durable.test(i)));
         }
     }
 
@@ -76,11 +72,5 @@ final class Starter {
         SharedTable table = new SharedTable(beliefs);
         tables[node.index()] = table;
         return table;
-    }
-
-    /** An address that no machine has had. */
-    Address nextAddress() {
-        int host = ++addresses;
-        return Address.ipv4(10, host >> 16, (host >> 8) & 0xFF, host & 0xFF, PORT);
     }
 }

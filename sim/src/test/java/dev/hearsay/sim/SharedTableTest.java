@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class SharedTableTest {
     private static Member member(int number, int incarnation, MemberState state, boolean leaving, long since) {
-        Address address = Address.ipv4(10, 0, 0, number & 0xFF, 7946);
+        Address address = Address.ipv4(10, 0, 0, number + 30 * incarnation, 7946);
         Claim claim = new Claim("m" + number, incarnation, address, Bytes.EMPTY, Versions.SERF, state);
         return new Member(claim, leaving, since);
     }
@@ -45,6 +45,9 @@ class SharedTableTest {
             int size = plain[which].size();
             assertEquals(size, shared[which].size());
             IntStream.range(0, size).forEach(at -> assertEquals(plain[which].at(at), shared[which].at(at)));
+            IntStream.range(0, size).forEach(at -> assertEquals(plain[which].hashAt(at), shared[which].hashAt(at)));
+            Address address = Address.ipv4(10, 0, 0, random.below(80), 7946);
+            assertEquals(plain[which].find(address), shared[which].find(address));
             IntStream.range(0, 40).forEach(n -> assertEquals(plain[which].find("m" + n), shared[which].find("m" + n)));
         }
         Set<Object> held = new HashSet<>();

@@ -1,12 +1,13 @@
 package dev.hearsay.core.membership;
 
+import dev.hearsay.core.Address;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The members in one array, and where each stands in another, hashed by name: the table of a node in production. A member
- * costs 10 to 18 bytes besides its own record.
+ * costs 14 to 24 bytes besides its own record.
  */
 public final class DenseMemberTable extends ZonedMemberTable {
     private static final int FIRST_CAPACITY = 8;
@@ -15,6 +16,12 @@ public final class DenseMemberTable extends ZonedMemberTable {
 
     private final long seed;
     private @Nullable Member[] order = new Member[FIRST_CAPACITY];
+
+    /**
+     * The hash code of the address at each place. A search reads 4 bytes a member in sequence. Unlike a hash table, this
+     * does not slow down when a sender gives many members one address.
+     */
+    private int[] addresses = new int[FIRST_CAPACITY];
 
     /** Linear probing: the place in the order of the member whose name hashes here, or to one of the slots before. */
     private int[] slots = free(FIRST_CAPACITY * 2);
@@ -46,20 +53,32 @@ public final class DenseMemberTable extends ZonedMemberTable {
     }
 
     @Override
+    public @Nullable Member find(Address address) {
+        int hash = address.hashCode();
+        for (int place = 0, size = size(); place < size; place++) {
+            if (addresses[place] == hash && at(place).address().equals(address)) {
+                return at(place);
+            }
+        }
+        return null;
+    }
+
+    @Override
     public void put(Member member) {
         int slot = slotOf(member.name());
         int place = slots[slot];
         if (place != FREE) {
             Member known = at(place);
-            order[place] = member;
+            store(place, member);
             moved(place, known.state(), member.state());
             return;
         }
-        order[size()] = member;
+        store(size(), member);
         slots[slot] = size();
         entered(member.state());
         if (size() == order.length) {
             order = Arrays.copyOf(order, size() + (size() >> 1));
+            addresses = Arrays.copyOf(addresses, order.length);
         }
         // At most two of three slots are taken.
         if (size() * 3 > slots.length * 2) {
@@ -84,10 +103,15 @@ public final class DenseMemberTable extends ZonedMemberTable {
         Member b = Objects.requireNonNull(order[second]);
         int slotOfA = slotOf(a.name());
         int slotOfB = slotOf(b.name());
-        order[first] = b;
-        order[second] = a;
+        store(first, b);
+        store(second, a);
         slots[slotOfA] = second;
         slots[slotOfB] = first;
+    }
+
+    private void store(int place, Member member) {
+        order[place] = member;
+        addresses[place] = member.address().hashCode();
     }
 
     /** The slot in which the name's place stands or, if it is unknown, would stand. */

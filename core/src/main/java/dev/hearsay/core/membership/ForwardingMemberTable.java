@@ -33,6 +33,11 @@ public abstract class ForwardingMemberTable implements MemberTable {
     }
 
     @Override
+    public long hashAt(int index) {
+        return table.hashAt(index);
+    }
+
+    @Override
     public @Nullable Member find(String name) {
         return table.find(name);
     }

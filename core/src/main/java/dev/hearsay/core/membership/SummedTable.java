@@ -30,7 +30,7 @@ public final class SummedTable extends ForwardingMemberTable {
         if (!summed) {
             summed = true;
             for (int i = 0; i < size(); i++) {
-                sum += hash(at(i));
+                sum += hashAt(i);
             }
         }
         return sum;
@@ -44,8 +44,7 @@ public final class SummedTable extends ForwardingMemberTable {
     public int[] sums(int parts) {
         int[] sums = new int[parts];
         for (int i = 0; i < size(); i++) {
-            Member member = at(i);
-            sums[part(member.name(), parts)] += (int) hash(member);
+            sums[part(at(i).name(), parts)] += (int) hashAt(i);
         }
         return sums;
     }
@@ -87,7 +86,7 @@ public final class SummedTable extends ForwardingMemberTable {
      * A hash of what is believed about a member, the same on every machine: it is compared with what others made. One that
      * has left counts nothing, because who came later has never heard of it, and need not.
      */
-    static long hash(Member member) {
+    public static long hash(Member member) {
         MemberState state = member.claimed();
         if (state == MemberState.LEFT) {
             return 0;

@@ -44,6 +44,17 @@ abstract class MemberTableContract {
     }
 
     @Test
+    void anAddressThatIsUsedAgainFindsTheLiveMember() {
+        Member former = member("former", MemberState.ALIVE);
+        MemberTable table = of(former);
+        assertEquals(former, table.find(former.address()));
+        Member successor = member("successor", MemberState.ALIVE);
+        table.put(member("former", MemberState.LEFT));
+        table.put(successor);
+        assertEquals(successor, table.find(former.address()));
+    }
+
+    @Test
     void anEmptyTableHasNobody() {
         MemberTable table = create();
         assertEquals(0, table.size());

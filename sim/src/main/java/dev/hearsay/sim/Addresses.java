@@ -1,0 +1,41 @@
+package dev.hearsay.sim;
+
+import dev.hearsay.core.Address;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The addresses of machines, counted up from 10.0.0.1. A machine is found by that count, because the hash codes of
+ * neighboring addresses collide: eight share one in a large simulation.
+ */
+final class Addresses {
+    private static final int PORT = 7946;
+
+    private final List<@Nullable SimNode> machines = new ArrayList<>();
+
+    /** An address that no machine has had. */
+    Address next() {
+        machines.add(null);
+        int host = machines.size();
+        return Address.ipv4(10, host >> 16, (host >> 8) & 0xFF, host & 0xFF, PORT);
+    }
+
+    /** The machine has taken an address from {@link #next}. */
+    void taken(SimNode machine) {
+        machines.set(index(machine.address()), machine);
+    }
+
+    /** The machine that has the address, or null. */
+    @Nullable SimNode at(Address address) {
+        int index = index(address);
+        SimNode machine = index >= 0 && index < machines.size() ? machines.get(index) : null;
+        return machine != null && machine.address().equals(address) ? machine : null;
+    }
+
+    private static int index(Address address) {
+        byte[] ip = address.ip();
+        int end = ip.length;
+        return ((ip[end - 3] & 0xFF) << 16 | (ip[end - 2] & 0xFF) << 8 | (ip[end - 1] & 0xFF)) - 1;
+    }
+}
