@@ -73,7 +73,7 @@ public enum Setting {
     REPLAY(onOff("replay_on_join", false)
             .flag(
                     "-replay",
-                    "Hears the user events again that the cluster remembers from before a join at the start.")),
+                    "Replays recent user events when joining at the start.")),
     RETRY_JOIN(list("retry_join", value -> value.addresses(7946))
             .flag("-retry-join", "ADDR", "A member to join through, tried again until one answers. May be repeated.")
             .key("Members to join through, tried again until one answers.")
@@ -114,7 +114,7 @@ public enum Setting {
     RPC_AUTH(text("rpc_auth", "")
             .secret()
             .flag("-rpc-auth", "TOKEN", "What commands must present. Default: nothing.")
-            .key("A secret that commands must present. Without one, all on this machine command it.")),
+            .key("A secret that commands must present. Without one, any local user can send them.")),
     HTTP_ADDR(address("http_addr", "127.0.0.1:7474", 7474)
             .orOff()
             .flag(
@@ -133,7 +133,7 @@ public enum Setting {
                     "-http-token-file",
                     "FILE",
                     "Where that token stands, so that nobody reads it in the list of processes. HUP reads it again.")
-            .key("The file that this secret stands in, instead of http_token. HUP reads it again.")
+            .key("A file that holds this secret, instead of http_token. HUP reads it again.")
             .example("/etc/hearsay/http-token")),
     PROBE_ADDR(text("probe_addr", "off")
             .as(text -> HostPort.of(HostPort.parse(text, 7475).resolved()))
@@ -150,7 +150,7 @@ public enum Setting {
             .flag("-syslog", "Sends the log to syslog, too, through the program 'logger'.")),
     SYSLOG_FACILITY(text("syslog_facility", "LOCAL0")
             .as(Setting::facility)
-            .key("Under which of syslog's facilities the log goes there.")),
+            .key("The syslog facility of the log.")),
     EVENT_HANDLER(list("event_handlers", value -> value.each(value.texts(), HandlerSpec::parse))
             .reloaded()
             .flag(
@@ -170,13 +170,13 @@ public enum Setting {
                     "FILE",
                     "Remembers members and clocks there, to rejoin at the next start and to hear no event twice.")
             .example("/var/lib/hearsay/snapshot")),
-    REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins those of the snapshot even after a leave.")),
+    REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins the snapshot's members even after a leave.")),
     BROADCAST_TIMEOUT(time("broadcast_timeout", "5s")
             .raisedToOneSecond("BroadcastTimeout")
             .flag(
                     "-broadcast-timeout",
                     "TIME",
-                    "Longest wait until a farewell has been sent often enough; at least 1s.")),
+                    "Longest wait for a leave to be broadcast; at least 1s.")),
     PROTOCOL(number("protocol", "5", 2, 5)
             .inWords("Protocol version must be in range: [2, 5]")
             .flag("-protocol", "N", "Serf's protocol version to announce, 2 to 5.")),
@@ -185,7 +185,7 @@ public enum Setting {
             .flag(
                     "-guards",
                     "N",
-                    "To how many members to keep an idle stream, so that a killed process is noticed at once.")),
+                    "How many idle streams to keep to members, so that a killed process is noticed at once.")),
     DETECTOR(
             choice("detector", "swim", "swim|heartbeat")
                     .flag(
@@ -200,7 +200,7 @@ public enum Setting {
             .key("With detector=heartbeat: how much of a packet tells of other members, 1 to 60000.")),
     HEARTBEAT_TIMEOUT(time("heartbeat_timeout", "")
             .rule(HeartbeatConfig.DEFAULTS::withTimeout)
-            .key("With detector=heartbeat: suspects a member after this silence, whatever its habits are.")
+            .key("With detector=heartbeat: suspects a member after this silence, regardless of phi.")
             .example("10s")),
     PHI_THRESHOLD(number("phi_threshold", "8", 1, 100)
             .flag(
@@ -208,13 +208,13 @@ public enum Setting {
                     "N",
                     "With -detector=heartbeat: suspects a member when that is wrong once in 10^N times; 1 to 100.")),
     PHI_WINDOW(number("phi_window", "100", 2, HeartbeatConfig.MAX_WINDOW)
-            .key("With detector=heartbeat: of how many heartbeats a member's habits are made, 2 to 1000.")),
+            .key("With detector=heartbeat: how many recent heartbeats phi is based on, 2 to 1000.")),
     PHI_LEAST_DEVIATION(time("phi_least_deviation", "100ms")
             .rule(HeartbeatConfig.DEFAULTS::withLeastDeviation)
-            .key("With detector=heartbeat: takes no member for more regular than this.")),
+            .key("With detector=heartbeat: the least standard deviation that phi assumes.")),
     PHI_ACCEPTABLE_PAUSE(time("phi_acceptable_pause", "3s")
             .rule(HeartbeatConfig.DEFAULTS::withAcceptablePause)
-            .key("With detector=heartbeat: a silence that says nothing, as that of a garbage collection.")),
+            .key("With detector=heartbeat: a silence to tolerate, such as a garbage collection.")),
     STATE(onOff("state", true)
             .flag("-state", "Takes part in the state that all members share: facts, maps, sets, counters, registers.")),
     STATE_FILE(file("state_file")
