@@ -70,10 +70,7 @@ public enum Setting {
                     "A member to join through. May be repeated. If none answers, the agent exits with 1.")
             .key("Members to join through at the start. If none answers, the agent exits with 1.")
             .example("[192.0.2.11, 192.0.2.12]")),
-    REPLAY(onOff("replay_on_join", false)
-            .flag(
-                    "-replay",
-                    "Replays recent user events when joining at the start.")),
+    REPLAY(onOff("replay_on_join", false).flag("-replay", "Replays recent user events when joining at the start.")),
     RETRY_JOIN(list("retry_join", value -> value.addresses(7946))
             .flag("-retry-join", "ADDR", "A member to join through, tried again until one answers. May be repeated.")
             .key("Members to join through, tried again until one answers.")
@@ -148,9 +145,7 @@ public enum Setting {
             .flag("-log-level", "LEVEL", "The least level to log: trace, debug, info, warn or err.")),
     SYSLOG(onOff("enable_syslog", false)
             .flag("-syslog", "Sends the log to syslog, too, through the program 'logger'.")),
-    SYSLOG_FACILITY(text("syslog_facility", "LOCAL0")
-            .as(Setting::facility)
-            .key("The syslog facility of the log.")),
+    SYSLOG_FACILITY(text("syslog_facility", "LOCAL0").as(Setting::facility).key("The syslog facility of the log.")),
     EVENT_HANDLER(list("event_handlers", value -> value.each(value.texts(), HandlerSpec::parse))
             .reloaded()
             .flag(
@@ -173,10 +168,7 @@ public enum Setting {
     REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins the snapshot's members even after a leave.")),
     BROADCAST_TIMEOUT(time("broadcast_timeout", "5s")
             .raisedToOneSecond("BroadcastTimeout")
-            .flag(
-                    "-broadcast-timeout",
-                    "TIME",
-                    "Longest wait for a leave to be broadcast; at least 1s.")),
+            .flag("-broadcast-timeout", "TIME", "Longest wait for a leave to be broadcast; at least 1s.")),
     PROTOCOL(number("protocol", "5", 2, 5)
             .inWords("Protocol version must be in range: [2, 5]")
             .flag("-protocol", "N", "Serf's protocol version to announce, 2 to 5.")),
