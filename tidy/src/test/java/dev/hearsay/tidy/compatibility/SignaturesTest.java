@@ -80,7 +80,7 @@ class SignaturesTest {
                         classes.keySet().stream().anyMatch(name -> name.endsWith("/" + simple) && types.held(name)));
         List<String> problems = new ArrayList<>();
         for (TextFile page : repository.text()) {
-            if (page.path().endsWith(".md") && !page.path().startsWith("docs/decisions/")) {
+            if (page.path().endsWith(".md")) {
                 Matcher code = JAVA.matcher(page.content());
                 while (code.find()) {
                     Matcher type = TYPE.matcher(code.group(1));
