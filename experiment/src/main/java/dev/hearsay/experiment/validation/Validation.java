@@ -52,7 +52,7 @@ public final class Validation {
             trials.begin(section);
             tables.put(section.name(), section.run(trials));
         }
-        StringBuilder page = new StringBuilder("<!-- Written by `" + command + "`; do not edit. -->\n");
+        StringBuilder page = new StringBuilder(origin(command));
         page.append(opening(command));
         sections.forEach(section -> page.append("* [")
                 .append(section.title())
@@ -69,8 +69,28 @@ public final class Validation {
         return page.toString();
     }
 
+    /**
+     * Runs those of the sections that have published figures, and returns one Markdown table of them.
+     *
+     * @param command the command that repeats the run, for the first line
+     */
+    public static String summary(List<Section> sections, Trials trials, String command) {
+        StringBuilder page = new StringBuilder(origin(command)).append(Summary.OPENING);
+        for (Section section : sections) {
+            trials.begin(section);
+            if (Summary.covers(section)) {
+                page.append(Summary.rows(section, section.run(trials)));
+            }
+        }
+        return page.append(Summary.CLOSING).toString();
+    }
+
+    private static String origin(String command) {
+        return "<!-- Written by `" + command + "`; do not edit. -->\n";
+    }
+
     /** The line that begins a section in the page. */
-    static String heading(Section section) {
+    private static String heading(Section section) {
         return "## " + section.title();
     }
 
@@ -86,7 +106,7 @@ public final class Validation {
                 # Validation
 
                 What the papers about gossip have published, measured again. This page is written by `%s`, which runs
-                everything in virtual time on all cores and takes a few minutes; a test looks that no section is missing here. Every
+                everything in virtual time on all cores and takes a few minutes. Every
                 figure follows from the seed: the same command writes the same page, on any machine and with any number of threads.
 
                 There are two kinds of experiments. The *models* (package `sim.epidemic`) are the papers' own: synchronous rounds, and

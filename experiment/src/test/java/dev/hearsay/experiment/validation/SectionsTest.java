@@ -1,10 +1,12 @@
 package dev.hearsay.experiment.validation;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
+import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -14,8 +16,26 @@ class SectionsTest {
 
     private static List<Table> run(Section section) {
         try (Trials trials = new Trials(true, SEED, Runtime.getRuntime().availableProcessors(), (name, runs) -> {})) {
-            return section.run(trials);
+            List<Table> tables = section.run(trials);
+            assertOnThePage(section, tables);
+            return tables;
         }
+    }
+
+    /** Checked here to avoid a second run. The page's measured values come from a full run, so they are ignored. */
+    private static void assertOnThePage(Section section, List<Table> tables) {
+        String page = assertDoesNotThrow(() -> Files.readString(ValidationTest.PAGE));
+        assertEquals(
+                withoutMeasured(section, Summary.rows(section, tables)),
+                withoutMeasured(section, page),
+                ValidationTest.REWRITE);
+    }
+
+    private static List<String> withoutMeasured(Section section, String text) {
+        return text.lines()
+                .filter(line -> line.endsWith("`" + section.name() + "` |"))
+                .map(line -> line.replaceFirst("[^|]*\\| `.*", ""))
+                .toList();
     }
 
     private static void near(Figure figure, double tolerance, Object what) {

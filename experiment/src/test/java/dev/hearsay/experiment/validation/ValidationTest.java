@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 
 /** The page of validation, and what writes it. */
 class ValidationTest {
-    private static final Path PAGE = Path.of("..", "docs", "validation.md");
+    static final Path PAGE = Path.of("..", "docs", "validation.md");
+    static final String REWRITE = "hearsay sim validate --summary --out docs/validation.md";
 
     /** A section that knows nothing but its seeds. */
     private static final class Seeds implements Section {
@@ -92,23 +93,14 @@ class ValidationTest {
         assertEquals("phi", Validation.section("phi").name());
     }
 
-    /** It cannot go stale in silence: whoever adds or renames a section, or changes its tables, has to write it again. */
+    /** {@link SectionsTest} checks the rows. */
     @Test
-    void the_committed_page_has_all_sections_in_their_words() throws IOException {
-        String page = Files.readString(PAGE);
-        assertTrue(
-                page.startsWith("<!-- Written by `hearsay sim validate --out docs/validation.md`; do not edit. -->\n"),
-                "write it with hearsay sim validate --out docs/validation.md");
-        int at = 0;
-        for (Section section : Validation.sections()) {
-            for (String part : List.of(Validation.heading(section), section.about(), section.deviations())) {
-                int next = page.indexOf(part, at);
-                assertTrue(
-                        next >= 0,
-                        () -> "docs/validation.md lacks, or has in another place: " + part
-                                + "\nwrite it again: hearsay sim validate --out docs/validation.md");
-                at = next + part.length();
-            }
+    void the_committed_page_has_the_text_of_the_summary() throws IOException {
+        try (Trials trials = new Trials(true, 1, 1, (name, runs) -> {})) {
+            assertEquals(
+                    Validation.summary(List.of(), trials, REWRITE),
+                    Files.readString(PAGE).replaceAll("(?m)^.*\\| `[a-z][a-z-]*` \\|\n", ""),
+                    REWRITE);
         }
     }
 }

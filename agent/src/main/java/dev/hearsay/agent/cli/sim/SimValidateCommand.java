@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  hearsay sim validate --quick",
             "  hearsay sim validate --section demers --section phi",
-            "  hearsay sim validate --out docs/validation.md"
+            "  hearsay sim validate --summary --out docs/validation.md"
         })
 final class SimValidateCommand extends SimTask {
     private static final int MOST_THREADS = 1_024;
@@ -68,6 +68,9 @@ final class SimValidateCommand extends SimTask {
             description = "How many runs at once, which changes no figure. Default: one for each core.")
     private String threads = "" + Runtime.getRuntime().availableProcessors();
 
+    @Option(names = "-summary", order = 6, description = "Writes one table, with a row per published figure.")
+    private boolean summary;
+
     SimValidateCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -80,7 +83,9 @@ final class SimValidateCommand extends SimTask {
         String page;
         try (ValidationLine line = new ValidationLine(err, Terminal.err(), sections.size(), System::nanoTime);
                 Trials trials = new Trials(quick, number, atOnce, line)) {
-            page = Validation.page(sections, trials, command(number));
+            page = summary
+                    ? Validation.summary(sections, trials, command(number))
+                    : Validation.page(sections, trials, command(number));
         }
         if (file.isEmpty()) {
             out.print(page);
@@ -113,6 +118,7 @@ final class SimValidateCommand extends SimTask {
     private String command(long number) {
         StringBuilder text = new StringBuilder("hearsay sim validate");
         names.forEach(name -> text.append(" --section ").append(name));
+        text.append(summary ? " --summary" : "");
         text.append(quick ? " --quick" : "");
         text.append(number == DEFAULT_SEED ? "" : " --seed " + number);
         return text.append(file.isEmpty() ? "" : " --out " + file).toString();

@@ -41,6 +41,15 @@ class SimValidateTest {
     }
 
     @Test
+    void theSummaryHasOnlyTheRowsOfTheChosenSection() {
+        assertEquals(0, run("--summary", "--quick", "--section", "phi"), said());
+        assertTrue(said().contains("--section phi --summary --quick`"), said());
+        assertEquals(
+                2, said().lines().filter(line -> line.endsWith("| `phi` |")).count(), said());
+        assertEquals(4, said().lines().filter(line -> line.startsWith("|")).count(), said());
+    }
+
+    @Test
     void aSectionIsPrintedAndSaysHowToRepeatIt() {
         assertEquals(0, run("--quick", "--section", "phi", "-seed=5"), said());
         String page = out.toString(StandardCharsets.UTF_8);

@@ -1,0 +1,99 @@
+package dev.hearsay.experiment.validation;
+
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The short form of the validation: one row per published figure. It uses only cases that a quick run also has. */
+final class Summary {
+    static final String OPENING = """
+            # Validation
+
+            The simulator reproduces results from the gossip literature. This table shows sample cases of each.
+            `hearsay sim validate --section NAME` prints every case, the method and the deviations. All sections together take minutes.
+
+            The sections `demers` and `rounds` run the papers' own models. The others run production code.
+            Where a paper gives a formula, *published* is its value. Rumors spread among n=1,000 members unless stated, with fan-out f.
+
+            | paper | figure | published | measured | `--section` |
+            | --- | --- | --: | --: | --- |
+            """;
+
+    static final String CLOSING = """
+
+            ## Differences
+
+            * Demers: `t_avg` for push is up to three cycles too low. We know no definition that fits all three tables.
+            * Pittel and Karp: the formulas omit constants. Production needs fewer rounds because members do not gossip in step.
+            * SWIM: the longest wait is 2n - 3 periods, below the bound of 2n - 1, because a member skips itself.
+            * Lifeguard: we run a subset of the paper's anomalies, in which long blocks weigh more. The full output shows larger
+              differences for single components.
+            * Phi accrual: the paper assumes a known mean and deviation. A short window estimates them poorly.
+            """;
+
+    private static final List<Line> LINES = List.of(
+            new Line("demers", "Demers 1987, Table 1", "residue, k=2", cell(0, "residue", "2")),
+            new Line("demers", "Demers 1987, Table 1", "traffic, k=2", cell(0, "traffic", "2")),
+            new Line("demers", "Demers 1987, Table 1", "t_avg, k=2", cell(0, "t_avg", "2")),
+            new Line("demers", "Demers 1987, Table 1", "t_last, k=2", cell(0, "t_last", "2")),
+            new Line("demers", "Demers 1987, Table 2", "residue, k=2", cell(1, "residue", "2")),
+            new Line("demers", "Demers 1987, Table 2", "traffic, k=2", cell(1, "traffic", "2")),
+            new Line("demers", "Demers 1987, Table 2", "t_avg, k=2", cell(1, "t_avg", "2")),
+            new Line("demers", "Demers 1987, Table 2", "t_last, k=2", cell(1, "t_last", "2")),
+            new Line("demers", "Demers 1987, Table 3", "residue, k=2", cell(2, "residue", "2")),
+            new Line("demers", "Demers 1987, Table 3", "traffic, k=2", cell(2, "traffic", "2")),
+            new Line("demers", "Demers 1987, Table 3", "t_avg, k=2", cell(2, "t_avg", "2")),
+            new Line("demers", "Demers 1987, Table 3", "t_last, k=2", cell(2, "t_last", "2")),
+            new Line("rounds", "Pittel 1987", "push rounds, f=1", cell(0, "rounds", "1", "0 %", "1,000")),
+            new Line("rounds", "Karp 2000", "push-pull rounds, f=1", cell(2, "rounds", "1", "0 %", "1,000")),
+            new Line("rounds", "Mercier 2017", "copies per member, f=1", cell(3, "copies", "1", "0 %", "1,000")),
+            new Line("events", "Pittel 1987", "event rounds, f=3, n=100", cell(0, "rounds", "100", "0 %")),
+            new Line("rumors", "Pittel 1987", "rumor rounds, f=2", cell(0, "rounds", "2", "0 %", "1,000")),
+            new Line("swim-detection", "SWIM 2002, §3.1", "periods to first ping, n=16", cell(0, "period", "16")),
+            new Line("swim-detection", "SWIM 2002, §4.3", "most periods between pings, n=16", cell(1, "periods", "16")),
+            new Line("swim-load", "SWIM 2002, §5", "packets per period, n=64", cell(0, "sent", "64")),
+            new Line(
+                    "swim-false-suspicions",
+                    "SWIM 2002, §3.1",
+                    "failed probes, k=3, 10% loss",
+                    cell(0, "in a period", "3", "10 %")),
+            new Line("lifeguard", "Lifeguard 2018", "false positives, % of SWIM", cell(0, "FP %", "Lifeguard", "5")),
+            new Line("lifeguard", "Lifeguard 2018", "packets, % of SWIM", cell(0, "packets %", "Lifeguard", "5")),
+            new Line("lifeguard", "Lifeguard 2018", "bytes, % of SWIM", cell(0, "bytes %", "Lifeguard", "5")),
+            new Line("lifeguard", "Lifeguard 2018", "latency, % of SWIM", cell(0, "latency %", "Lifeguard", "5")),
+            new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 100", cell(0, "mistakes", "100", "3")),
+            new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 1000", cell(0, "mistakes", "1000", "3")));
+
+    /** Picks one figure from the tables of a section. */
+    private interface Cell {
+        Table.Figure in(List<Table> tables);
+    }
+
+    private record Line(String section, String paper, String label, Cell cell) {
+        String markdown(List<Table> tables) {
+            Table.Figure figure = cell.in(tables);
+            return "| "
+                    + String.join(
+                            " | ", paper, label, Table.number(figure.reference()), Table.number(figure.measured()))
+                    + " | `" + section + "` |\n";
+        }
+    }
+
+    private Summary() {}
+
+    /** Whether the section has a published figure. One that compares production with a model has none. */
+    static boolean covers(Section section) {
+        return LINES.stream().anyMatch(line -> line.section.equals(section.name()));
+    }
+
+    /** Returns the Markdown rows for the results of a section. */
+    static String rows(Section section, List<Table> tables) {
+        return LINES.stream()
+                .filter(line -> line.section.equals(section.name()))
+                .map(line -> line.markdown(tables))
+                .collect(Collectors.joining());
+    }
+
+    private static Cell cell(int table, String figure, String... cases) {
+        return tables -> tables.get(table).figure(figure, cases);
+    }
+}
