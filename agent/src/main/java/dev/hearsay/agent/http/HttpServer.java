@@ -3,6 +3,7 @@ package dev.hearsay.agent.http;
 import dev.hearsay.agent.http.figures.PrometheusMetrics;
 import dev.hearsay.agent.http.routes.AllRoutes;
 import dev.hearsay.agent.http.routes.HttpContext;
+import dev.hearsay.agent.http.routes.Recording;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.agent.http.server.JettyServer;
@@ -15,41 +16,43 @@ import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers HTTP for one node: everything that an agent offers, and its dashboard. {@link #start} binds the address, and the rest of the
- * start, which loads some thousand classes, goes on beside that of the agent.
+ * Answers HTTP for one node: everything that an agent offers, and its dashboard. {@link #start} binds the address and begins
+ * to record. On loopback, the server starts when the first client connects: its classes take a third of an agent's memory, and many agents
+ * are never asked. On other addresses it starts at once, because probes and scrapers have short timeouts.
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
     /** How long the end waits for requests that are under way. */
     private static final long STOP_MILLIS = 1000;
 
-    private final HttpContext context;
+    private final ServerSocketChannel socket;
+    private final InetSocketAddress address;
+    private final Cluster cluster;
+    private final RunningAgent agent;
+    private final HttpLimits limits;
+    private final @Nullable FirstConnection first;
+    private final Recording recording;
     private final List<Cluster.Subscription> subscriptions;
-    private final RouteTable table;
-    private final JettyServer jetty;
 
-    private HttpServer(ServerSocketChannel socket, Cluster cluster, RunningAgent agent, HttpLimits limits) {
-        this.context = HttpContext.of(cluster, agent, limits);
-        this.table = new RouteTable(AllRoutes.of(context));
-        Pages pages = Pages.dashboard(new Site());
-        this.jetty = new JettyServer(
-                socket,
-                limits,
-                context.metrics().http(),
-                agent::token,
-                new JettyServer.Content(
-                        config -> {
-                            pages.addTo(config);
-                            table.addTo(config, limits);
-                        },
-                        asked -> pages.has(asked) ? Pages.METHODS : table.allowed(asked.path()),
-                        asked -> pages.has(asked) || table.isOpen(asked),
-                        "/v1/openapi.json"));
-        this.subscriptions = Stream.of(new ClusterFeed(context.feed()), context.sampler(), context.history())
+    private @Nullable HttpContext context;
+    private @Nullable JettyServer jetty;
+    private boolean closed;
+
+    private HttpServer(ServerSocketChannel socket, Cluster cluster, RunningAgent agent, HttpLimits limits)
+            throws IOException {
+        this.socket = socket;
+        this.address = (InetSocketAddress) socket.getLocalAddress();
+        this.cluster = cluster;
+        this.agent = agent;
+        this.limits = limits;
+        this.first = address.getAddress().isLoopbackAddress() ? new FirstConnection(socket) : null;
+        this.recording = Recording.of(cluster, agent);
+        this.subscriptions = Stream.of(new ClusterFeed(recording.feed()), recording.sampler(), recording.history())
                 .map(cluster::listen)
                 .toList();
     }
@@ -75,36 +78,77 @@ public final class HttpServer implements AutoCloseable {
 
     /** Where it listens. */
     public InetSocketAddress address() {
-        return jetty.address();
+        return address;
     }
 
     PrometheusMetrics metrics() {
-        return context.metrics();
+        return context().metrics();
     }
 
     RouteTable table() {
-        return table;
+        return new RouteTable(AllRoutes.of(context()));
+    }
+
+    private synchronized HttpContext context() {
+        if (context == null) {
+            context = HttpContext.of(cluster, agent, recording, limits);
+        }
+        return context;
     }
 
     /** Ends all streams, waits a moment for other requests under way, stops listening and closes every connection. */
     @Override
-    public void close() {
+    public synchronized void close() {
         subscriptions.forEach(Cluster.Subscription::close);
-        context.feed().end();
-        context.stateFeed().close();
-        context.sampler().close();
-        context.figureFeed().end();
-        jetty.awaitIdle(STOP_MILLIS);
-        jetty.close();
+        recording.close();
+        closed = true;
+        if (jetty != null) {
+            jetty.awaitIdle(STOP_MILLIS);
+            jetty.close();
+            return;
+        }
+        try (socket) {
+            if (first != null) {
+                first.abandon();
+            }
+        } catch (IOException e) {
+            LOG.debug("closing the HTTP listener", e);
+        }
+    }
+
+    /** The server, which the caller must start; null once this is closed. */
+    private synchronized @Nullable JettyServer assemble() {
+        if (closed) {
+            return null;
+        }
+        RouteTable table = table();
+        Pages pages = Pages.dashboard(new Site());
+        jetty = new JettyServer(
+                socket,
+                limits,
+                metrics().http(),
+                agent::token,
+                new JettyServer.Content(
+                        config -> {
+                            pages.addTo(config);
+                            table.addTo(config, limits);
+                        },
+                        asked -> pages.has(asked) ? Pages.METHODS : table.allowed(asked.path()),
+                        asked -> pages.has(asked) || table.isOpen(asked),
+                        "/v1/openapi.json"));
+        return jetty;
     }
 
     private void serve() {
         try {
-            jetty.start();
-            context.sampler().start();
-        } catch (RuntimeException | LinkageError e) {
+            recording.sampler().start();
+            JettyServer server = first == null || first.await() ? assemble() : null;
+            if (server != null) {
+                server.start();
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
             LOG.error("The HTTP server does not start", e);
-            context.agent().failed("The HTTP server does not start: " + e.getMessage());
+            agent.failed("The HTTP server does not start: " + e.getMessage());
         }
     }
 }

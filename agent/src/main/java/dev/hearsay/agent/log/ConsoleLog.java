@@ -1,10 +1,6 @@
 package dev.hearsay.agent.log;
 
 import java.io.PrintStream;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -17,12 +13,10 @@ public final class ConsoleLog implements AutoCloseable {
 
     private static final int CLOSE_MILLIS = 500;
 
-    private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(QUEUE);
-    private final AtomicLong dropped = new AtomicLong();
+    private final LogQueue queue = new LogQueue(QUEUE);
     private final PrintStream out;
     private final Supplier<LogLevel> least;
     private final Thread thread;
-    private volatile boolean closing;
 
     private ConsoleLog(PrintStream out, Supplier<LogLevel> least) {
         this.out = out;
@@ -46,7 +40,7 @@ public final class ConsoleLog implements AutoCloseable {
     /** Prints what is queued and stops; gives up after half a second if the console does not take it. */
     @Override
     public void close() {
-        closing = true;
+        queue.close();
         try {
             thread.join(CLOSE_MILLIS);
         } catch (InterruptedException e) {
@@ -55,19 +49,16 @@ public final class ConsoleLog implements AutoCloseable {
     }
 
     private void offer(LogLine line) {
-        if (line.level().compareTo(least.get()) >= 0 && !queue.offer(line.text())) {
-            dropped.incrementAndGet();
+        if (line.level().compareTo(least.get()) >= 0) {
+            queue.offer(line);
         }
     }
 
     private void run() {
         try {
-            while (!closing || !queue.isEmpty()) {
-                String line = queue.poll(50, TimeUnit.MILLISECONDS);
-                if (line != null) {
-                    out.println("    " + line);
-                }
-                long lost = queue.isEmpty() ? dropped.getAndSet(0) : 0;
+            for (LogLine line = queue.take(); line != null; line = queue.take()) {
+                out.println("    " + line.text());
+                long lost = queue.reportDropped();
                 if (lost > 0) {
                     out.println("    (" + lost + " log lines were dropped: the console was too slow)");
                 }

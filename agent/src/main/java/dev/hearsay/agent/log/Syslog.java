@@ -7,10 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,8 +51,7 @@ public final class Syslog implements AutoCloseable {
             Map.entry("LOCAL6", 22),
             Map.entry("LOCAL7", 23));
 
-    private final BlockingQueue<LogLine> queue = new ArrayBlockingQueue<>(QUEUE);
-    private final AtomicLong dropped = new AtomicLong();
+    private final LogQueue queue = new LogQueue(QUEUE);
     private final List<String> command;
     private final int facility;
     private final Supplier<LogLevel> least;
@@ -63,7 +59,6 @@ public final class Syslog implements AutoCloseable {
     private @Nullable Process process;
     private @Nullable BufferedWriter out;
     private long started;
-    private volatile boolean closing;
 
     private Syslog(List<String> command, int facility, Supplier<LogLevel> least) {
         this.command = command;
@@ -124,7 +119,7 @@ public final class Syslog implements AutoCloseable {
     /** Sends what is queued, for half a second at most. */
     @Override
     public void close() {
-        closing = true;
+        queue.close();
         try {
             thread.join(500);
         } catch (InterruptedException e) {
@@ -133,19 +128,16 @@ public final class Syslog implements AutoCloseable {
     }
 
     private void offer(LogLine line) {
-        if (line.level().compareTo(least.get()) >= 0 && !queue.offer(line)) {
-            dropped.incrementAndGet();
+        if (line.level().compareTo(least.get()) >= 0) {
+            queue.offer(line);
         }
     }
 
     private void run() {
         try {
-            while (!closing || !queue.isEmpty()) {
-                LogLine line = queue.poll(50, TimeUnit.MILLISECONDS);
-                if (line != null) {
-                    write(line);
-                }
-                long lost = queue.isEmpty() ? dropped.getAndSet(0) : 0;
+            for (LogLine line = queue.take(); line != null; line = queue.take()) {
+                // The warning is a line too: while nothing can be written, each would cause the next.
+                long lost = write(line) ? queue.reportDropped() : 0;
                 if (lost > 0) {
                     LOG.warn("{} log lines were not sent to syslog", lost);
                 }
@@ -160,7 +152,7 @@ public final class Syslog implements AutoCloseable {
         }
     }
 
-    private void write(LogLine line) {
+    private boolean write(LogLine line) {
         try {
             if (out == null) {
                 open();
@@ -168,13 +160,14 @@ public final class Syslog implements AutoCloseable {
             if (out != null) {
                 out.write(prefixed(facility, line));
                 out.flush();
-                return;
+                return true;
             }
         } catch (IOException e) {
             out = null;
             LOG.warn("syslog: {} has ended and will be started again", command.get(0));
         }
-        dropped.incrementAndGet();
+        queue.countDropped();
+        return false;
     }
 
     /** Starts the program, unless it was started a moment ago. */

@@ -5,12 +5,12 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.State;
-import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -198,7 +198,7 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
                 of(now, "lag_worst_minute_ms") / MILLIS,
                 of(now, "last_pause_ms") / MILLIS,
                 of(now, "last_pause_collection_ms") / MILLIS,
-                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+                Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory(),
                 of(now, "suspicions"),
                 of(now, "guards"));
     }
@@ -219,15 +219,8 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
         for (String name : RATES) {
             rates.put(name, rounded((of(now, name) - of(before, name)) / seconds));
         }
-        rates.put(DROPPED, rounded((dropped(now) - dropped(before)) / seconds));
+        rates.put(DROPPED, rounded((of(now, DROPPED) - of(before, DROPPED)) / seconds));
         return rates;
-    }
-
-    private static long dropped(Map<String, Long> figures) {
-        return figures.entrySet().stream()
-                .filter(figure -> figure.getKey().startsWith("dropped_"))
-                .mapToLong(Map.Entry::getValue)
-                .sum();
     }
 
     private List<Long> delays() {
@@ -246,12 +239,13 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
         return figures.getOrDefault(name, 0L);
     }
 
-    /** The figures that are whole numbers, by name without prefix. */
+    /** The figures that are whole numbers, by name without prefix; drops are summed. */
     private static Map<String, Long> numbers(Map<String, ?> counted) {
-        Map<String, Long> numbers = new TreeMap<>();
+        Map<String, Long> numbers = new HashMap<>(2 * counted.size());
         counted.forEach((name, value) -> {
             if (value instanceof Long number) {
-                numbers.put(FigureMeters.name(name), number);
+                String plain = FigureMeters.name(name);
+                numbers.merge(plain.startsWith("dropped_") ? DROPPED : plain, number, Long::sum);
             }
         });
         return numbers;

@@ -6,7 +6,6 @@ import dev.hearsay.agent.http.figures.PrometheusMetrics;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.agent.http.stream.EventStreams;
 import dev.hearsay.agent.http.stream.Feed;
-import dev.hearsay.agent.http.stream.FeedKind;
 import dev.hearsay.agent.http.stream.StateFeed;
 import dev.hearsay.api.Cluster;
 
@@ -33,22 +32,17 @@ public record HttpContext(
         MemberHistory history,
         EventStreams streams,
         PrometheusMetrics metrics) {
-    /** How many figures a client that comes back is told; who missed more reads them all. */
-    private static final int FIGURES_TOLD = 64;
-
-    /** Makes it for one server; nothing begins yet. */
-    public static HttpContext of(Cluster cluster, RunningAgent agent, HttpLimits limits) {
-        String epoch = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        Feed figures = new Feed(epoch + ".figures", FIGURES_TOLD);
+    /** Makes it for one server. */
+    public static HttpContext of(Cluster cluster, RunningAgent agent, Recording recording, HttpLimits limits) {
         PrometheusMetrics metrics = new PrometheusMetrics(cluster, agent::figures);
         return new HttpContext(
                 cluster,
                 agent,
-                new Feed(epoch),
-                new StateFeed(epoch + ".state"),
-                figures,
-                new FigureSampler(cluster, agent::figures, sample -> figures.publish(FeedKind.FIGURES.text(), sample)),
-                new MemberHistory(),
+                recording.feed(),
+                recording.stateFeed(),
+                recording.figureFeed(),
+                recording.sampler(),
+                recording.history(),
                 new EventStreams(limits, metrics.http()),
                 metrics);
     }

@@ -24,6 +24,7 @@ import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.LowResourceMonitor;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.ServerConnector;
@@ -185,6 +186,8 @@ public final class JettyServer implements AutoCloseable {
     private void modify(Server server) {
         // Jetty's own patience is with idle connections, too.
         server.setStopTimeout(0);
+        // Javalin adds this monitor, which wakes every second. The limits here keep the threads from running out.
+        server.getBeans(LowResourceMonitor.class).forEach(server::removeBean);
         server.setErrorHandler(new JettyErrors(meters));
         server.addBean(new NetworkConnectionLimit(limits.connections(), server));
     }

@@ -22,15 +22,44 @@ public final class Feed {
     private long newest;
     private boolean ended;
 
-    /**
-     * One event.
-     *
-     * @param number from 1 on, without holes
-     * @param kind its name in the stream
-     * @param about what a reader may choose it by; empty for nothing
-     * @param data JSON
-     */
-    public record Entry(long number, String kind, String about, String data) {}
+    /** One event. It becomes JSON when it is first read, which most never are. */
+    public static final class Entry {
+        private final long number;
+        private final String kind;
+        private final String about;
+        private final Record value;
+        private @Nullable String data;
+
+        private Entry(long number, String kind, String about, Record value) {
+            this.number = number;
+            this.kind = kind;
+            this.about = about;
+            this.value = value;
+        }
+
+        /** From 1 on, without holes. */
+        public long number() {
+            return number;
+        }
+
+        /** Its name in the stream. */
+        public String kind() {
+            return kind;
+        }
+
+        /** What a reader may choose it by; empty for nothing. */
+        public String about() {
+            return about;
+        }
+
+        /** Its JSON. */
+        public synchronized String data() {
+            if (data == null) {
+                data = Json.text(value);
+            }
+            return data;
+        }
+    }
 
     /**
      * What a reader gets next.
@@ -56,7 +85,7 @@ public final class Feed {
         this.ring = new Entry[kept];
     }
 
-    /** Adds an event; no effect once the feed has ended. */
+    /** Adds an event, whose data must not change afterwards; no effect once the feed has ended. */
     public void publish(String kind, Record data) {
         publish(kind, "", data);
     }
@@ -65,7 +94,7 @@ public final class Feed {
     public synchronized void publish(String kind, String about, Record data) {
         if (!ended) {
             newest++;
-            ring[(int) (newest % ring.length)] = new Entry(newest, kind, about, Json.text(data));
+            ring[(int) (newest % ring.length)] = new Entry(newest, kind, about, data);
             notifyAll();
         }
     }

@@ -1,0 +1,36 @@
+package dev.hearsay.agent.http.routes;
+
+import dev.hearsay.agent.http.figures.FigureSampler;
+import dev.hearsay.agent.http.figures.MemberHistory;
+import dev.hearsay.agent.http.stream.Feed;
+import dev.hearsay.agent.http.stream.FeedKind;
+import dev.hearsay.agent.http.stream.StateFeed;
+import dev.hearsay.api.Cluster;
+
+/** The parts of {@link HttpContext} that exist from the agent's start, so that the first client can see the past. */
+public record Recording(Feed feed, StateFeed stateFeed, Feed figureFeed, FigureSampler sampler, MemberHistory history)
+        implements AutoCloseable {
+    /** How many samples a client that reconnects is sent. One that missed more reads them all. */
+    private static final int FIGURES_TOLD = 64;
+
+    /** Makes it for one server; nothing begins yet. */
+    public static Recording of(Cluster cluster, RunningAgent agent) {
+        String epoch = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
+        Feed figures = new Feed(epoch + ".figures", FIGURES_TOLD);
+        return new Recording(
+                new Feed(epoch),
+                new StateFeed(epoch + ".state"),
+                figures,
+                new FigureSampler(cluster, agent::figures, sample -> figures.publish(FeedKind.FIGURES.text(), sample)),
+                new MemberHistory());
+    }
+
+    /** Stops sampling and ends all feeds. */
+    @Override
+    public void close() {
+        feed.end();
+        stateFeed.close();
+        sampler.close();
+        figureFeed.end();
+    }
+}
