@@ -560,6 +560,8 @@
               <!-- Each class is analysed right after its attribution, as Error Prone needs it. -->
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
+              <!-- Concatenation by invokedynamic generates classes at run time, which a short command pays for at each start. -->
+              <arg>-XDstringConcat=inline</arg>
               <arg>${compiler.checks}</arg>
             </compilerArgs>
             <annotationProcessorPaths>

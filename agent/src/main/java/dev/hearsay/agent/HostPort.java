@@ -65,7 +65,12 @@ public record HostPort(String host, int port) {
     }
 
     private static int port(String text) {
-        if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > 0xFFFF) {
+        // No regular expression: loading that engine would slow the start of every client command.
+        boolean digits = !text.isEmpty() && text.length() <= 5;
+        for (int i = 0; i < text.length(); i++) {
+            digits &= text.charAt(i) >= '0' && text.charAt(i) <= '9';
+        }
+        if (!digits || Integer.parseInt(text) > 0xFFFF) {
             throw new IllegalArgumentException("the port must be a number from 0 to 65535; write host:port");
         }
         return Integer.parseInt(text);

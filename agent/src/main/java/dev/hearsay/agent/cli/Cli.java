@@ -181,16 +181,35 @@ public final class Cli {
     }
 
     private int execute(Callable<Integer> command, String[] args) {
-        CommandLine line = new CommandLine(command)
+        if (command instanceof ClientCommand client && PlainArguments.fill(client, args)) {
+            try {
+                return client.call();
+            } catch (UsageException e) {
+                return refuse(parser(command), e);
+            } catch (RuntimeException e) {
+                // As picocli does.
+                e.printStackTrace(err);
+                return 1;
+            }
+        }
+        return parseAndExecute(command, args);
+    }
+
+    /** Reads the command's arguments, once {@link GoFlags} has rewritten them. */
+    static CommandLine parser(Callable<Integer> command) {
+        return new CommandLine(command)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setOverwrittenOptionsAllowed(true)
+                .setStopAtPositional(command instanceof ClientCommand client && client.takesPayload());
+    }
+
+    private int parseAndExecute(Callable<Integer> command, String[] args) {
+        CommandLine line = parser(command)
                 .setOut(new PrintWriter(out, true, Charset.defaultCharset()))
                 .setErr(new PrintWriter(err, true, Charset.defaultCharset()))
                 .setUsageHelpWidth(100)
                 .setUsageHelpAutoWidth(false)
                 .setColorScheme(CommandLine.Help.defaultColorScheme(Ansi.OFF));
-        // As in Serf, what follows the name of an event or a query is its payload, whatever it looks like.
-        line.setStopAtPositional(command instanceof EventCommand || command instanceof QueryCommand);
         line.setParameterExceptionHandler((e, a) -> refuse(line, e));
         line.setExecutionExceptionHandler((e, l, result) -> {
             if (e instanceof UsageException) {

@@ -11,7 +11,10 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import picocli.CommandLine.Option;
 
-/** A command that asks a running agent: where to find it, and what to say when it is not there. */
+/**
+ * A command that asks a running agent: where to find it, and what to say when it is not there. Fields of flags are named as
+ * {@link PlainArguments} says.
+ */
 abstract class ClientCommand extends CliCommand {
     static final int DEFAULT_PORT = 7373;
 
@@ -20,17 +23,22 @@ abstract class ClientCommand extends CliCommand {
             order = 100,
             paramLabel = "HOST:PORT",
             description = "Where the agent listens for commands. Default: $SERF_RPC_ADDR, else 127.0.0.1:7373.")
-    private String rpcAddr = "";
+    private String rpcAddrFlag = "";
 
     @Option(
             names = "-rpc-auth",
             order = 101,
             paramLabel = "TOKEN",
             description = "The agent's RPC token, if it has one. Default: $SERF_RPC_AUTH.")
-    private String rpcAuth = "";
+    private String rpcAuthFlag = "";
 
     ClientCommand(PrintStream out, PrintStream err) {
         super(out, err);
+    }
+
+    /** Whether, as in Serf, what follows the first word is a payload, whatever it looks like. */
+    boolean takesPayload() {
+        return false;
     }
 
     /** Checks what can be checked without an agent. */
@@ -45,11 +53,11 @@ abstract class ClientCommand extends CliCommand {
     @Override
     public final Integer call() throws UsageException {
         check();
-        String from = rpcAddr.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_ADDR", "") : rpcAddr;
+        String from = rpcAddrFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_ADDR", "") : rpcAddrFlag;
         String text = from.isEmpty() ? "127.0.0.1:" + DEFAULT_PORT : from;
-        String token = rpcAuth.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuth;
+        String token = rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag;
         InetSocketAddress at =
-                FlagValues.resolved(rpcAddr.isEmpty() ? "SERF_RPC_ADDR" : "-rpc-addr", text, DEFAULT_PORT);
+                FlagValues.resolved(rpcAddrFlag.isEmpty() ? "SERF_RPC_ADDR" : "-rpc-addr", text, DEFAULT_PORT);
         RpcClient agent;
         try {
             agent = RpcClient.connect(at, token);

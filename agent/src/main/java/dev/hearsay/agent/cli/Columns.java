@@ -1,7 +1,6 @@
 package dev.hearsay.agent.cli;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
  * Aligns rows of text in columns two spaces apart, the last one ragged. Rows may differ in length. As where Serf does it, an
@@ -12,21 +11,24 @@ public final class Columns {
 
     /** The rows as lines. */
     public static String align(List<List<String>> rows) {
-        int columns = rows.stream().mapToInt(List::size).max().orElse(0);
+        int columns = 0;
+        for (List<String> row : rows) {
+            columns = Math.max(columns, row.size());
+        }
         int[] widths = new int[columns];
         for (List<String> row : rows) {
             for (int i = 0; i < row.size(); i++) {
                 widths[i] = Math.max(widths[i], row.get(i).length());
             }
         }
-        return rows.stream()
-                .map(row -> line(row, widths))
-                .collect(Collectors.joining("\n"))
-                .strip();
+        StringBuilder text = new StringBuilder();
+        for (List<String> row : rows) {
+            appendRow(text, row, widths);
+        }
+        return text.toString().strip();
     }
 
-    private static String line(List<String> row, int[] widths) {
-        StringBuilder line = new StringBuilder();
+    private static void appendRow(StringBuilder line, List<String> row, int[] widths) {
         for (int i = 0; i < row.size(); i++) {
             String cell = row.get(i);
             line.append(i == 0 ? "" : "  ").append(cell);
@@ -34,6 +36,6 @@ public final class Columns {
                 line.append(" ".repeat(widths[i] - cell.length()));
             }
         }
-        return line.toString();
+        line.append('\n');
     }
 }

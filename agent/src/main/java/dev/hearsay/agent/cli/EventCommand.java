@@ -53,6 +53,11 @@ final class EventCommand extends ClientCommand {
     }
 
     @Override
+    boolean takesPayload() {
+        return true;
+    }
+
+    @Override
     void check() throws UsageException {
         FlagValues.nameAndPayload("event", words);
         coalesced = FlagValues.bool("-coalesce", coalesce);

@@ -63,7 +63,12 @@ public final class FlagValues {
 
     /** An address whose host is looked up; without a host, loopback. */
     static InetSocketAddress resolved(String flag, String text, int defaultPort) throws UsageException {
-        return read(flag, text, address -> HostPort.parse(address, defaultPort).resolved());
+        // Every client command comes here, and linking a lambda generates a class.
+        try {
+            return HostPort.parse(text, defaultPort).resolved();
+        } catch (IllegalArgumentException e) {
+            throw UsageException.invalid(flag, text, String.valueOf(e.getMessage()));
+        }
     }
 
     /** A log level. */

@@ -25,10 +25,10 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  hearsay force-leave web-7", "  hearsay force-leave -prune web-7"})
 final class ForceLeaveCommand extends ClientCommand {
     @Option(names = "-prune", description = "Also removes it from the list of members at once.")
-    private boolean prune;
+    private boolean pruneFlag;
 
     @Parameters(arity = "0..*", paramLabel = "name", description = "The member's name.")
-    private final List<String> names = new ArrayList<>();
+    private final List<String> words = new ArrayList<>();
 
     ForceLeaveCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -36,8 +36,8 @@ final class ForceLeaveCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        if (names.size() != 1) {
-            throw new UsageException("exactly one member's name must be given, not " + names.size());
+        if (words.size() != 1) {
+            throw new UsageException("exactly one member's name must be given, not " + words.size());
         }
     }
 
@@ -48,9 +48,9 @@ final class ForceLeaveCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        String name = names.get(0);
+        String name = words.get(0);
         boolean known = !agent.members(literal(name), "", Map.of()).isEmpty();
-        agent.forceLeave(name, prune);
+        agent.forceLeave(name, pruneFlag);
         if (!known) {
             // Serf says nothing; a misspelt name would go unnoticed. The exit code is Serf's: the others may know it.
             err.println("Warning: the agent knows no member named '" + name + "'");

@@ -18,6 +18,17 @@ final class GoFlags {
 
     private GoFlags() {}
 
+    /** An argument that begins with a dash: its name with one dash, and what follows {@code =}, if there is one. */
+    record Flag(String name, @Nullable String value) {
+        static Flag of(String arg) {
+            String single = arg.startsWith("--") ? arg.substring(1) : arg;
+            int equals = single.indexOf('=');
+            return equals < 0
+                    ? new Flag(single, null)
+                    : new Flag(single.substring(0, equals), single.substring(equals + 1));
+        }
+    }
+
     /** The arguments for that command. */
     static String[] rewrite(CommandLine line, String[] args) throws UsageException {
         List<String> out = new ArrayList<>();
@@ -39,10 +50,10 @@ final class GoFlags {
                 out.add(arg);
                 continue;
             }
-            String single = arg.startsWith("--") ? arg.substring(1) : arg;
-            int equals = single.indexOf('=');
-            String name = equals < 0 ? single : single.substring(0, equals);
-            String value = equals < 0 ? null : single.substring(equals + 1);
+            Flag written = Flag.of(arg);
+            String name = written.name();
+            String value = written.value();
+            String single = value == null ? name : name + "=" + value;
             OptionSpec option = line.getCommandSpec().optionsMap().get(name);
             if (option == null) {
                 out.add(single);

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
         footer = {"", "Examples:", "  hearsay info", "  hearsay info -format=json"})
 final class InfoCommand extends ClientCommand {
     @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String format = "text";
+    private String formatFlag = "text";
 
     private boolean json;
 
@@ -33,7 +33,7 @@ final class InfoCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        json = FlagValues.json(format);
+        json = FlagValues.json(formatFlag);
     }
 
     @Override

@@ -24,13 +24,13 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Examples:", "  hearsay join 10.0.0.5", "  hearsay join -rpc-addr=127.0.0.2:7373 127.0.0.1:7946"})
 final class JoinCommand extends ClientCommand {
     @Option(names = "-replay", description = "Asks for user events of the past too.")
-    private boolean replay;
+    private boolean replayFlag;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "address",
             description = "Where a member listens: host, host:port or [ipv6]:port. Default port: 7946.")
-    private final List<String> addresses = new ArrayList<>();
+    private final List<String> words = new ArrayList<>();
 
     JoinCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -38,10 +38,10 @@ final class JoinCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        if (addresses.isEmpty()) {
+        if (words.isEmpty()) {
             throw new UsageException("at least one address to join must be given");
         }
-        for (String address : addresses) {
+        for (String address : words) {
             FlagValues.hostPort("address", address, 0);
         }
     }
@@ -53,7 +53,7 @@ final class JoinCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        int contacted = agent.join(addresses, replay);
+        int contacted = agent.join(words, replayFlag);
         // Serf's agent counts itself, ours does not: its own address is no mistake, but no other node either.
         out.println(
                 contacted == 0

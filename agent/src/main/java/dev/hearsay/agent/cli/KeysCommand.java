@@ -35,19 +35,19 @@ import picocli.CommandLine.Option;
         })
 final class KeysCommand extends ClientCommand {
     @Option(names = "-install", paramLabel = "KEY", description = "Has all members accept this key.")
-    private String install = "";
+    private String installFlag = "";
 
     @Option(names = "-use", paramLabel = "KEY", description = "Has all members encrypt with this key.")
-    private String use = "";
+    private String useFlag = "";
 
     @Option(
             names = "-remove",
             paramLabel = "KEY",
             description = "Has all members forget this key. It must not be in use.")
-    private String remove = "";
+    private String removeFlag = "";
 
     @Option(names = "-list", description = "Shows the keys, and how many members have each.")
-    private boolean list;
+    private boolean listFlag;
 
     KeysCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -55,8 +55,10 @@ final class KeysCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        long given =
-                Stream.of(install, use, remove).filter(key -> !key.isEmpty()).count() + (list ? 1 : 0);
+        long given = Stream.of(installFlag, useFlag, removeFlag)
+                        .filter(key -> !key.isEmpty())
+                        .count()
+                + (listFlag ? 1 : 0);
         if (given != 1) {
             throw new UsageException("exactly one of -install, -use, -remove and -list must be given, not " + given);
         }
@@ -64,27 +66,28 @@ final class KeysCommand extends ClientCommand {
 
     @Override
     String doing() {
-        if (list) {
+        if (listFlag) {
             return "gathering member keys";
         }
-        return !install.isEmpty() ? "installing key" : !use.isEmpty() ? "changing primary key" : "removing key";
+        return !installFlag.isEmpty() ? "installing key" : !useFlag.isEmpty() ? "changing primary key" : "removing key";
     }
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        if (list) {
+        if (listFlag) {
             return list(agent);
         }
-        if (!install.isEmpty()) {
+        if (!installFlag.isEmpty()) {
             out.println("==> Installing key on all members...");
-            return report(agent.installKey(install), "==> Successfully installed key!", "Error installing key: ");
+            return report(agent.installKey(installFlag), "==> Successfully installed key!", "Error installing key: ");
         }
-        if (!use.isEmpty()) {
+        if (!useFlag.isEmpty()) {
             out.println("==> Changing primary key on all members...");
-            return report(agent.useKey(use), "==> Successfully changed primary key!", "Error changing primary key: ");
+            return report(
+                    agent.useKey(useFlag), "==> Successfully changed primary key!", "Error changing primary key: ");
         }
         out.println("==> Removing key on all members...");
-        return report(agent.removeKey(remove), "==> Successfully removed key!", "Error removing key: ");
+        return report(agent.removeKey(removeFlag), "==> Successfully removed key!", "Error removing key: ");
     }
 
     private int list(RpcClient agent) throws IOException, RpcException {

@@ -53,7 +53,7 @@ final class MapCommand extends ValueCommand {
             names = "-ttl",
             paramLabel = "TIME",
             description = "With put: the key is forgotten after this time, as 10m. Default: never.")
-    private String ttl = "";
+    private String ttlFlag = "";
 
     @Parameters(
             arity = "0..*",
@@ -81,9 +81,9 @@ final class MapCommand extends ValueCommand {
 
     @Override
     void read() throws UsageException {
-        only("-ttl", !ttl.isEmpty(), "put");
+        only("-ttl", !ttlFlag.isEmpty(), "put");
         fileOnly("put");
-        timeToLive = timeToLive(ttl);
+        timeToLive = timeToLive(ttlFlag);
         value = verb().equals("put") ? value(2) : value;
     }
 

@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,28 +39,28 @@ final class MembersCommand extends ClientCommand {
             names = "-detailed",
             description =
                     "Also shows protocol versions, who is under suspicion (text only) or restarts, and capabilities.")
-    private boolean detailed;
+    private boolean detailedFlag;
 
     @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String format = "text";
+    private String formatFlag = "text";
 
     @Option(names = "-name", paramLabel = "REGEXP", description = "Only members whose name matches.")
-    private String name = "";
+    private String nameFlag = "";
 
     @Option(
             names = "-role",
             paramLabel = "REGEXP",
             description = "Only members whose tag 'role' matches. The same as -tag role=REGEXP.")
-    private String role = "";
+    private String roleFlag = "";
 
     @Option(names = "-status", paramLabel = "REGEXP", description = "Only members whose status matches.")
-    private String status = "";
+    private String statusFlag = "";
 
     @Option(
             names = "-tag",
             paramLabel = "KEY=REGEXP",
             description = "Only members whose tag KEY matches. May be repeated: all must match.")
-    private final List<String> tags = new ArrayList<>();
+    private final List<String> tagFlag = new ArrayList<>();
 
     private Map<String, String> tagFilter = Map.of();
     private boolean json;
@@ -71,11 +71,11 @@ final class MembersCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        tagFilter = FlagValues.pairs("-tag", tags);
-        if (!role.isEmpty()) {
-            tagFilter.put("role", role);
+        tagFilter = FlagValues.pairs("-tag", tagFlag);
+        if (!roleFlag.isEmpty()) {
+            tagFilter.put("role", roleFlag);
         }
-        json = FlagValues.json(format);
+        json = FlagValues.json(formatFlag);
     }
 
     @Override
@@ -85,7 +85,7 @@ final class MembersCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        List<RpcMember> members = agent.members(name, status, tagFilter);
+        List<RpcMember> members = agent.members(nameFlag, statusFlag, tagFilter);
         out.println(json ? GoJson.show(jsonOf(members)) : Columns.align(rows(members)));
         return 0;
     }
@@ -94,7 +94,7 @@ final class MembersCommand extends ClientCommand {
         List<List<String>> rows = new ArrayList<>();
         for (RpcMember m : members) {
             List<String> row = new ArrayList<>(List.of(m.name(), m.address(), m.status(), tagText(m.tags())));
-            if (detailed) {
+            if (detailedFlag) {
                 row.add("Protocol Version: " + m.delegate());
                 row.add("Available Protocol Range: [" + m.delegateMin() + ", " + m.delegateMax() + "]"
                         + (m.suspect() ? "  Suspected" : "")
@@ -112,9 +112,11 @@ final class MembersCommand extends ClientCommand {
     }
 
     private static String tagText(Map<String, String> tags) {
-        return tags.entrySet().stream()
-                .map(t -> t.getKey() + "=" + t.getValue())
-                .collect(Collectors.joining(","));
+        StringJoiner text = new StringJoiner(",");
+        for (Map.Entry<String, String> tag : tags.entrySet()) {
+            text.add(tag.getKey() + "=" + tag.getValue());
+        }
+        return text.toString();
     }
 
     private Map<String, Object> jsonOf(List<RpcMember> members) {
@@ -131,7 +133,7 @@ final class MembersCommand extends ClientCommand {
             protocol.put("min", m.delegateMin());
             protocol.put("version", m.delegate());
             each.put("protocol", protocol);
-            if (detailed) {
+            if (detailedFlag) {
                 // Serf prints the same with and without -detailed: whoever asks for more than that gets more.
                 each.put("capabilities", m.capabilities());
                 if (m.restarting()) {

@@ -26,7 +26,7 @@ final class MonitorCommand extends ClientCommand {
             names = "-log-level",
             paramLabel = "trace|debug|info|warn|err",
             description = "The least level to show. Default: info.")
-    private String level = "info";
+    private String logLevelFlag = "info";
 
     MonitorCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -34,7 +34,7 @@ final class MonitorCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        FlagValues.level("-log-level", level);
+        FlagValues.level("-log-level", logLevelFlag);
     }
 
     @Override
@@ -45,7 +45,7 @@ final class MonitorCommand extends ClientCommand {
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
         agent.stream("*");
-        agent.monitor(level);
+        agent.monitor(logLevelFlag);
         return new StreamPrinter(out, err)
                 .run(
                         agent,

@@ -37,32 +37,32 @@ import picocli.CommandLine.Parameters;
         })
 final class QueryCommand extends ClientCommand {
     @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String format = "text";
+    private String formatFlag = "text";
 
     @Option(names = "-node", paramLabel = "NAME", description = "Asks only this member. May be repeated.")
-    private final List<String> nodes = new ArrayList<>();
+    private final List<String> nodeFlag = new ArrayList<>();
 
     @Option(
             names = "-tag",
             paramLabel = "KEY=REGEXP",
             description = "Asks only members in whose tag KEY the expression is found. May be repeated: all must be.")
-    private final List<String> tags = new ArrayList<>();
+    private final List<String> tagFlag = new ArrayList<>();
 
     @Option(
             names = "-timeout",
             paramLabel = "TIME",
             description =
                     "How long to wait for answers, as 5s. Default: a few seconds, depending on the cluster's size.")
-    private String timeout = "0";
+    private String timeoutFlag = "0";
 
     @Option(names = "-no-ack", description = "Members do not tell that they have heard the query, but only answer.")
-    private boolean noAck;
+    private boolean noAckFlag;
 
     @Option(
             names = "-relay-factor",
             paramLabel = "N",
             description = "Sends each answer also through so many other members, in case a way is broken. Default: 0.")
-    private String relayFactor = "0";
+    private String relayFactorFlag = "0";
 
     @Parameters(
             arity = "0..*",
@@ -79,17 +79,22 @@ final class QueryCommand extends ClientCommand {
     }
 
     @Override
+    boolean takesPayload() {
+        return true;
+    }
+
+    @Override
     void check() throws UsageException {
         FlagValues.nameAndPayload("query", words);
-        json = FlagValues.json(format);
+        json = FlagValues.json(formatFlag);
         request = new QueryRequest(
                 words.get(0),
                 Bytes.of((words.size() > 1 ? words.get(1) : "").getBytes(StandardCharsets.UTF_8)),
-                nodes,
-                new TreeMap<>(FlagValues.pairs("-tag", tags)),
-                !noAck,
-                FlagValues.durationOrZero("-timeout", timeout),
-                FlagValues.number("-relay-factor", relayFactor, 0, QueryRequest.MAX_RELAYS));
+                nodeFlag,
+                new TreeMap<>(FlagValues.pairs("-tag", tagFlag)),
+                !noAckFlag,
+                FlagValues.durationOrZero("-timeout", timeoutFlag),
+                FlagValues.number("-relay-factor", relayFactorFlag, 0, QueryRequest.MAX_RELAYS));
     }
 
     @Override

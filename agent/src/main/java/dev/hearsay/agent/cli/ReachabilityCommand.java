@@ -41,7 +41,7 @@ final class ReachabilityCommand extends ClientCommand {
     private static final double NANOS_PER_SECOND = 1e9;
 
     @Option(names = "-verbose", description = "Also shows who answers, and how long it took.")
-    private boolean verbose;
+    private boolean verboseFlag;
 
     ReachabilityCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -70,14 +70,14 @@ final class ReachabilityCommand extends ClientCommand {
             String name = item.text("From");
             acks++;
             last = System.nanoTime();
-            if (verbose) {
+            if (verboseFlag) {
                 out.println("\tAck from '" + name + "'");
             }
             if (!from.add(name)) {
                 out.println("Duplicate response from '" + name + "'");
             }
         }
-        if (verbose) {
+        if (verboseFlag) {
             out.printf(
                     Locale.ROOT,
                     "Query time: %.2f sec, time to last response: %.2f sec%n",

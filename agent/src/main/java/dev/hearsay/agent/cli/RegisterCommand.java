@@ -48,7 +48,7 @@ final class RegisterCommand extends ValueCommand {
             names = "-ttl",
             paramLabel = "TIME",
             description = "With set: the value is forgotten after this time, as 10m. Default: never.")
-    private String ttl = "";
+    private String ttlFlag = "";
 
     @Parameters(arity = "0..*", hideParamSyntax = true, paramLabel = "get|set|clear", description = "What to do.")
     private final List<String> words = new ArrayList<>();
@@ -67,9 +67,9 @@ final class RegisterCommand extends ValueCommand {
 
     @Override
     void read() throws UsageException {
-        only("-ttl", !ttl.isEmpty(), "set");
+        only("-ttl", !ttlFlag.isEmpty(), "set");
         fileOnly("set");
-        timeToLive = timeToLive(ttl);
+        timeToLive = timeToLive(ttlFlag);
         value = verb().equals("set") ? value(1) : value;
     }
 

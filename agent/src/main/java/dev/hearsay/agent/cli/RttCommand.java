@@ -28,7 +28,7 @@ final class RttCommand extends ClientCommand {
     private static final double NANOS_PER_MILLI = 1_000_000;
 
     @Parameters(arity = "0..*", paramLabel = "name", description = "A member's name, as members shows it.")
-    private final List<String> names = new ArrayList<>();
+    private final List<String> words = new ArrayList<>();
 
     RttCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -36,8 +36,8 @@ final class RttCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        if (names.isEmpty() || names.size() > 2) {
-            throw new UsageException("one or two members' names must be given, not " + names.size());
+        if (words.isEmpty() || words.size() > 2) {
+            throw new UsageException("one or two members' names must be given, not " + words.size());
         }
     }
 
@@ -48,8 +48,8 @@ final class RttCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        String from = names.get(0);
-        String to = names.size() > 1 ? names.get(1) : agent.stats().map("agent").text("name");
+        String from = words.get(0);
+        String to = words.size() > 1 ? words.get(1) : agent.stats().map("agent").text("name");
         Optional<Coordinate> one = agent.coordinate(from);
         Optional<Coordinate> other = one.isEmpty() ? one : agent.coordinate(to);
         if (other.isEmpty()) {

@@ -50,7 +50,7 @@ final class SetCommand extends ValueCommand {
             names = "-ttl",
             paramLabel = "TIME",
             description = "With add: the element is forgotten after this time, as 10m. Default: never.")
-    private String ttl = "";
+    private String ttlFlag = "";
 
     @Parameters(
             arity = "0..*",
@@ -73,9 +73,9 @@ final class SetCommand extends ValueCommand {
 
     @Override
     void read() throws UsageException {
-        only("-ttl", !ttl.isEmpty(), "add");
+        only("-ttl", !ttlFlag.isEmpty(), "add");
         fileOnly("contains", "add", "remove");
-        timeToLive = timeToLive(ttl);
+        timeToLive = timeToLive(ttlFlag);
         element = verb().equals("list") ? element : value(1);
     }
 

@@ -34,7 +34,7 @@ abstract class SharedCommand extends ClientCommand {
     }
 
     @Option(names = "-format", order = 10, paramLabel = "text|json", description = "How to print. Default: text.")
-    private String format = "text";
+    private String formatFlag = "text";
 
     private final String name;
     private final List<Verb> verbs;
@@ -82,7 +82,7 @@ abstract class SharedCommand extends ClientCommand {
 
     @Override
     final void check() throws UsageException {
-        json = FlagValues.json(format);
+        json = FlagValues.json(formatFlag);
         List<String> words = words();
         String first = words.isEmpty() ? "" : words.get(0);
         Verb written = find(first);

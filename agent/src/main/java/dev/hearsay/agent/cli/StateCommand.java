@@ -62,19 +62,19 @@ final class StateCommand extends ValueCommand {
             names = "-member",
             paramLabel = "NAME",
             description = "With get: a fact of this member, not of the agent's own. With list: its facts.")
-    private String member = "";
+    private String memberFlag = "";
 
     @Option(
             names = "-type",
             paramLabel = "fact|map|set|counter|register",
             description = "With list and watch: only this type.")
-    private String typeText = "";
+    private String typeFlag = "";
 
     @Option(
             names = "-name",
             paramLabel = "NAME",
             description = "With watch: only the collection of this name; of facts, the member.")
-    private String collection = "";
+    private String nameFlag = "";
 
     @Parameters(
             arity = "0..*",
@@ -97,17 +97,17 @@ final class StateCommand extends ValueCommand {
 
     @Override
     void read() throws UsageException {
-        only("-member", !member.isEmpty(), "list", "get");
-        only("-type", !typeText.isEmpty(), "list", "watch");
-        only("-name", !collection.isEmpty(), "watch");
+        only("-member", !memberFlag.isEmpty(), "list", "get");
+        only("-type", !typeFlag.isEmpty(), "list", "watch");
+        only("-name", !nameFlag.isEmpty(), "watch");
         fileOnly("put");
         for (StateType each : StateType.values()) {
-            type = each.text().equals(typeText) ? each : type;
+            type = each.text().equals(typeFlag) ? each : type;
         }
-        if (type == null && !typeText.isEmpty()) {
-            throw UsageException.invalid("-type", typeText, "must be fact, map, set, counter or register");
+        if (type == null && !typeFlag.isEmpty()) {
+            throw UsageException.invalid("-type", typeFlag, "must be fact, map, set, counter or register");
         }
-        if (type != null && !member.isEmpty()) {
+        if (type != null && !memberFlag.isEmpty()) {
             throw new UsageException("-type and -member exclude each other");
         }
         value = verb().equals("put") ? value(1) : value;
@@ -118,8 +118,8 @@ final class StateCommand extends ValueCommand {
         StateClient state = agent.state();
         String key = arg(0);
         return switch (verb()) {
-            case "list" -> member.isEmpty() ? list(state) : facts(state);
-            case "get" -> get(key, state.fact(member, key));
+            case "list" -> memberFlag.isEmpty() ? list(state) : facts(state);
+            case "get" -> get(key, state.fact(memberFlag, key));
             case "put" -> {
                 state.say(key, value);
                 yield done("The agent's member now says '" + ValueText.cell(key) + "'");
@@ -129,14 +129,14 @@ final class StateCommand extends ValueCommand {
                         "The agent's member no longer says '" + ValueText.cell(key) + "'",
                         state.unsay(key).changed(),
                         "the agent's member did not say '" + ValueText.cell(key) + "'");
-            case "watch" -> new StateWatch(out, err, json, base64).run(agent, type, collection);
+            case "watch" -> new StateWatch(out, err, json, base64Flag).run(agent, type, nameFlag);
             default -> stats(agent);
         };
     }
 
     private int get(String key, StateClient.Found found) throws IOException {
         if (!found.found()) {
-            String who = member.isEmpty() ? "The agent's member" : "Member '" + ValueText.cell(member) + "'";
+            String who = memberFlag.isEmpty() ? "The agent's member" : "Member '" + ValueText.cell(memberFlag) + "'";
             return missing(who + " does not say '" + ValueText.cell(key) + "', or is not known");
         }
         byte[] said = found.values().get(0);
@@ -151,12 +151,12 @@ final class StateCommand extends ValueCommand {
     private int facts(StateClient state) throws IOException, RpcException {
         List<List<String>> rows = new ArrayList<>();
         List<Object> facts = new ArrayList<>();
-        state.list(StateType.FACT, member, item -> {
+        state.list(StateType.FACT, memberFlag, item -> {
             rows.add(List.of(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value"))));
             facts.add(entry(item.bytes("Key"), item.bytes("Value")));
         });
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("member", member);
+        all.put("member", memberFlag);
         all.put("facts", facts);
         show(rows, all);
         return 0;

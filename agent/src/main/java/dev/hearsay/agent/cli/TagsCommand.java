@@ -24,10 +24,10 @@ import picocli.CommandLine.Option;
         })
 final class TagsCommand extends ClientCommand {
     @Option(names = "-set", paramLabel = "KEY=VALUE", description = "Sets a tag. May be repeated.")
-    private final List<String> set = new ArrayList<>();
+    private final List<String> setFlag = new ArrayList<>();
 
     @Option(names = "-delete", paramLabel = "KEY", description = "Removes a tag, if there is one. May be repeated.")
-    private final List<String> delete = new ArrayList<>();
+    private final List<String> deleteFlag = new ArrayList<>();
 
     private Map<String, String> pairs = Map.of();
 
@@ -37,8 +37,8 @@ final class TagsCommand extends ClientCommand {
 
     @Override
     void check() throws UsageException {
-        pairs = FlagValues.pairs("-set", set);
-        if (set.isEmpty() && delete.isEmpty()) {
+        pairs = FlagValues.pairs("-set", setFlag);
+        if (setFlag.isEmpty() && deleteFlag.isEmpty()) {
             throw new UsageException("nothing to change: give -set or -delete");
         }
     }
@@ -50,7 +50,7 @@ final class TagsCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        agent.tags(pairs, delete);
+        agent.tags(pairs, deleteFlag);
         out.println("Successfully updated agent tags");
         return 0;
     }

@@ -23,7 +23,7 @@ abstract class ValueCommand extends SharedCommand {
             names = "-base64",
             order = 11,
             description = "Values are bytes: takes those of the command line as Base64, and shows them so.")
-    boolean base64;
+    boolean base64Flag;
 
     @Option(
             names = "-file",
@@ -31,7 +31,7 @@ abstract class ValueCommand extends SharedCommand {
             paramLabel = "FILE",
             description =
                     "Takes the value from this file, byte for byte, not from the command line. -: standard input.")
-    private String file = "";
+    private String fileFlag = "";
 
     ValueCommand(String name, List<Verb> verbs, PrintStream out, PrintStream err) {
         super(name, verbs, out, err);
@@ -39,32 +39,33 @@ abstract class ValueCommand extends SharedCommand {
 
     @Override
     boolean valueByFlag() {
-        return !file.isEmpty();
+        return !fileFlag.isEmpty();
     }
 
     /** Refuses -file with verbs that take no value. */
     final void fileOnly(String... verbs) throws UsageException {
-        only("-file", !file.isEmpty(), verbs);
+        only("-file", !fileFlag.isEmpty(), verbs);
     }
 
     /** The value that stands behind so many words, or in a file. */
     final byte[] value(int at) throws UsageException {
-        if (file.isEmpty()) {
-            return base64 ? decoded(arg(at)) : arg(at).getBytes(StandardCharsets.UTF_8);
+        if (fileFlag.isEmpty()) {
+            return base64Flag ? decoded(arg(at)) : arg(at).getBytes(StandardCharsets.UTF_8);
         }
-        if (base64) {
+        if (base64Flag) {
             throw new UsageException("-file and -base64 exclude each other: a file is taken as it is");
         }
-        try (InputStream in = file.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(Path.of(file))) {
+        try (InputStream in = fileFlag.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(Path.of(fileFlag))) {
             byte[] bytes = in.readNBytes(StateConfig.MOST_VALUE_BYTES + 1);
             if (bytes.length > StateConfig.MOST_VALUE_BYTES) {
-                throw UsageException.invalid("-file", file, "has more than " + StateConfig.MOST_VALUE_BYTES + " bytes");
+                throw UsageException.invalid(
+                        "-file", fileFlag, "has more than " + StateConfig.MOST_VALUE_BYTES + " bytes");
             }
             return bytes;
         } catch (NoSuchFileException e) {
-            throw UsageException.invalid("-file", file, "there is no such file");
+            throw UsageException.invalid("-file", fileFlag, "there is no such file");
         } catch (IOException | InvalidPathException e) {
-            throw UsageException.invalid("-file", file, "it cannot be read: " + e.getMessage());
+            throw UsageException.invalid("-file", fileFlag, "it cannot be read: " + e.getMessage());
         }
     }
 
@@ -78,7 +79,7 @@ abstract class ValueCommand extends SharedCommand {
 
     /** Prints a value alone, so that a script can take it as it is; what is no text in Base64, with a note for people. */
     final void showValue(byte[] value) throws IOException {
-        if (base64) {
+        if (base64Flag) {
             out.println(ValueText.base64(value));
         } else if (ValueText.text(value) == null) {
             out.println(ValueText.base64(value));
@@ -91,13 +92,13 @@ abstract class ValueCommand extends SharedCommand {
 
     /** A value in a line with others. */
     final String cell(byte[] value) {
-        return ValueText.cell(value, base64);
+        return ValueText.cell(value, base64Flag);
     }
 
     /** A value in JSON. */
     final Map<String, Object> value(byte[] value) {
         Map<String, Object> entry = new LinkedHashMap<>();
-        ValueText.put(entry, "value", value, base64);
+        ValueText.put(entry, "value", value, base64Flag);
         return entry;
     }
 
@@ -105,7 +106,7 @@ abstract class ValueCommand extends SharedCommand {
     final Map<String, Object> entry(byte[] key, byte[] value) {
         Map<String, Object> entry = new LinkedHashMap<>();
         ValueText.put(entry, "key", key, false);
-        ValueText.put(entry, "value", value, base64);
+        ValueText.put(entry, "value", value, base64Flag);
         return entry;
     }
 }

@@ -1,25 +1,17 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.Hearsay;
-import dev.hearsay.agent.config.AgentSettings;
-import dev.hearsay.agent.config.ConfigSource;
-import dev.hearsay.agent.http.HttpServer;
-import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.NodeCluster;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -28,6 +20,8 @@ import picocli.CommandLine.Command;
  * Loads the classes that agents and short commands use and exits: the run during which {@code ./hearsay} has the JVM record
  * its archive of loaded classes. Two nodes on free loopback ports meet, and every short command asks one of them. Not for
  * people.
+ *
+ * <p>The HTTP server is left out: every agent holds the whole archive in memory, whether it uses those classes or not.
  */
 @Command(name = "warm-up", hidden = true)
 final class WarmUpCommand implements Callable<Integer> {
@@ -57,6 +51,9 @@ final class WarmUpCommand implements Callable<Integer> {
             cli.run("members", at, "-detailed");
             cli.run("members", at, "-format=json");
             cli.run("info", at);
+            cli.run("join", at, "127.0.0.1:" + second.self().address().getPort());
+            cli.run("force-leave", at, "nobody");
+            cli.run("leave", "-help");
             cli.run("event", at, "warm-up");
             cli.run("query", at, "-timeout=200ms", "-format=json", "warm-up");
             cli.run("keys", at, "-list");
@@ -69,11 +66,8 @@ final class WarmUpCommand implements Callable<Integer> {
             cli.run("counter", at, "add", "warm-up", "-1");
             cli.run("register", at, "get", "warm-up");
             cli.run("state", at, "list");
-            cli.run("completion", "bash");
             cli.run("version");
-            cli.run("demo", "-help");
-            cli.run("agent", "-help");
-            askOverHttp((NodeCluster<?>) first);
+            cli.run("agent", "-print-config");
             try (RpcClient client = RpcClient.connect(rpc.address(), "")) {
                 client.stream("*");
                 client.monitor("info");
@@ -81,50 +75,6 @@ final class WarmUpCommand implements Callable<Integer> {
             out.println("warm");
         }
         return 0;
-    }
-
-    /** Loads what an agent needs for HTTP. */
-    private static void askOverHttp(NodeCluster<?> cluster) throws Exception {
-        AgentSettings settings = new ConfigSource(List.of(), Map.of()).read();
-        RunningAgent host = new RunningAgent() {
-            @Override
-            public void exit() {}
-
-            @Override
-            public void failed(String line) {}
-
-            @Override
-            public String notReady() {
-                return "";
-            }
-
-            @Override
-            public Map<String, ?> figures() {
-                return cluster.figures();
-            }
-
-            @Override
-            public AgentSettings settings() {
-                return settings;
-            }
-
-            @Override
-            public String token() {
-                return "";
-            }
-        };
-        try (HttpServer http =
-                HttpServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cluster, host)) {
-            for (String path : List.of("/v1/agent", "/v1/health", "/v1/members", "/v1/nothing", "/metrics")) {
-                try (Socket socket =
-                        new Socket(http.address().getAddress(), http.address().getPort())) {
-                    socket.setSoTimeout(SECONDS * 1000);
-                    String request = "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
-                    socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
-                    socket.getInputStream().transferTo(OutputStream.nullOutputStream());
-                }
-            }
-        }
     }
 
     private static Cluster start(String name) {

@@ -112,11 +112,11 @@ final class RpcActions {
     private Map<String, @Nullable Object> members(MemberFilter filter) throws RpcException {
         boolean counted = cluster.self().capabilities().contains(Capability.HEARTBEATS);
         Map<String, Double> phi = counted ? await(cluster.phi()) : Map.of();
-        List<Object> shown = new ArrayList<>();
+        List<RpcMember> shown = new ArrayList<>();
         for (ClusterMember member : cluster.members()) {
             RpcMember each = RpcMember.of(member, phi.get(member.name()));
             if (filter.matches(each)) {
-                shown.add(each.write());
+                shown.add(each);
             }
         }
         return map("Members", shown.isEmpty() ? null : shown);

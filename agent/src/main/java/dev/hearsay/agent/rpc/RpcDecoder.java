@@ -4,6 +4,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,8 @@ final class RpcDecoder {
 
     private final Metered in;
     private final MessageUnpacker unpacker;
+    private final byte[] keyBytes = new byte[32];
+    private final @Nullable String[] recentKeys = new String[251];
 
     RpcDecoder(InputStream in, long maxBytes) {
         this.in = new Metered(in, maxBytes);
@@ -63,7 +66,8 @@ final class RpcDecoder {
         return switch (format.getValueType()) {
             case NIL -> nil();
             case BOOLEAN -> unpacker.unpackBoolean();
-            case INTEGER -> unpacker.unpackBigInteger().longValue();
+            case INTEGER ->
+                format == MessageFormat.UINT64 ? unpacker.unpackBigInteger().longValue() : unpacker.unpackLong();
             case FLOAT -> unpacker.unpackDouble();
             case STRING -> unpacker.readPayload(bounded(unpacker.unpackRawStringHeader(), 1));
             case BINARY -> unpacker.readPayload(bounded(unpacker.unpackBinaryHeader(), 1));
@@ -92,10 +96,38 @@ final class RpcDecoder {
             if (unpacker.getNextFormat().getValueType() != ValueType.STRING) {
                 throw new MalformedException("a map key is not a string");
             }
-            byte[] key = unpacker.readPayload(bounded(unpacker.unpackRawStringHeader(), 1));
-            map.put(RpcMap.text(key), value(depth - 1));
+            map.put(key(), value(depth - 1));
         }
         return new RpcMap(map);
+    }
+
+    /** The maps of a long list repeat their keys, so short ones are decoded once and shared. */
+    private String key() throws IOException {
+        int length = bounded(unpacker.unpackRawStringHeader(), 1);
+        if (length > keyBytes.length) {
+            return RpcMap.text(unpacker.readPayload(length));
+        }
+        unpacker.readPayload(keyBytes, 0, length);
+        int hash = 0;
+        for (int i = 0; i < length; i++) {
+            hash = 31 * hash + keyBytes[i];
+        }
+        int slot = Math.floorMod(hash, recentKeys.length);
+        String key = recentKeys[slot];
+        if (key == null || !isInKeyBytes(key, length)) {
+            key = RpcMap.text(Arrays.copyOf(keyBytes, length));
+            recentKeys[slot] = key;
+        }
+        return key;
+    }
+
+    private boolean isInKeyBytes(String key, int length) {
+        boolean same = key.length() == length;
+        for (int i = 0; same && i < length; i++) {
+            // A byte beyond ASCII is negative and equals no char.
+            same = key.charAt(i) == keyBytes[i];
+        }
+        return same;
     }
 
     /** Refuses a length that the rest of the allowance cannot hold, before anything of that size is allocated. */

@@ -1,19 +1,15 @@
 package dev.hearsay.agent.rpc;
 
 import dev.hearsay.core.Bytes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.msgpack.core.MessageBufferPacker;
-import org.msgpack.core.MessagePack;
 
 /**
  * Writes msgpack as Serf's RPC does: the new dialect, byte strings as {@code bin}, the keys of a message in ascending
  * order. Values are {@code String}, {@code byte[]}, {@code Boolean}, {@code Number}, {@code double[]}, {@code Collection},
- * {@code Map} and null; a {@code Double} stays one, every other number becomes an integer.
+ * {@code Map}, {@link RpcMember} and null; a {@code Double} stays one, every other number becomes an integer.
  */
 final class RpcEncoder {
     private RpcEncoder() {}
@@ -21,14 +17,11 @@ final class RpcEncoder {
     /** The messages, back to back. */
     @SafeVarargs
     static byte[] encode(Map<String, ?>... messages) {
-        try (MessageBufferPacker packer = MessagePack.newDefaultBufferPacker()) {
-            for (Map<String, ?> message : messages) {
-                pack(packer, message);
-            }
-            return packer.toByteArray();
-        } catch (IOException e) {
-            throw new UncheckedIOException("writing to memory", e);
+        MsgpackOutput packer = new MsgpackOutput();
+        for (Map<String, ?> message : messages) {
+            pack(packer, message);
         }
+        return packer.toByteArray();
     }
 
     /**
@@ -49,14 +42,13 @@ final class RpcEncoder {
         return bytes.length() == 0 ? null : bytes.toArray();
     }
 
-    private static void pack(MessageBufferPacker packer, @Nullable Object value) throws IOException {
+    private static void pack(MsgpackOutput packer, @Nullable Object value) {
         if (value == null) {
             packer.packNil();
         } else if (value instanceof String text) {
             packer.packString(text);
         } else if (value instanceof byte[] bytes) {
-            packer.packBinaryHeader(bytes.length);
-            packer.writePayload(bytes);
+            packer.packBinary(bytes);
         } else if (value instanceof Boolean flag) {
             packer.packBoolean(flag);
         } else if (value instanceof Double number) {
@@ -68,6 +60,9 @@ final class RpcEncoder {
             for (double number : numbers) {
                 packer.packDouble(number);
             }
+        } else if (value instanceof RpcMember member) {
+            // One at a time: the maps of a large cluster would not fit the young generation.
+            pack(packer, member.write());
         } else if (value instanceof Collection<?> items) {
             packer.packArrayHeader(items.size());
             for (Object item : items) {

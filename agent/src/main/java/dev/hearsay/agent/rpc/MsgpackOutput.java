@@ -1,0 +1,101 @@
+package dev.hearsay.agent.rpc;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import org.msgpack.core.MessagePack.Code;
+
+/**
+ * Writes msgpack to memory, byte for byte as the library's {@code MessagePacker} does. That class looks for a class of Android's when
+ * it is loaded, which has the JVM index the whole jar: a fifth of a client command's time. Not thread-safe.
+ */
+final class MsgpackOutput {
+    private byte[] bytes = new byte[256];
+    private int size;
+
+    void packNil() {
+        put(Code.NIL, 0, 0);
+    }
+
+    void packBoolean(boolean value) {
+        put(value ? Code.TRUE : Code.FALSE, 0, 0);
+    }
+
+    void packDouble(double value) {
+        put(Code.FLOAT64, Double.doubleToRawLongBits(value), Long.BYTES);
+    }
+
+    void packLong(long value) {
+        if (value >= -32 && value < 128) {
+            put((int) value, 0, 0);
+        } else if (value > 0) {
+            putShortest(Code.UINT8, 1, value);
+        } else {
+            putShortest(Code.INT8, 1, value);
+        }
+    }
+
+    void packString(String text) {
+        byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
+        if (utf8.length < 32) {
+            put(Code.FIXSTR_PREFIX + utf8.length, 0, 0);
+        } else {
+            putShortest(Code.STR8, 1, utf8.length);
+        }
+        append(utf8);
+    }
+
+    void packBinary(byte[] value) {
+        putShortest(Code.BIN8, 1, value.length);
+        append(value);
+    }
+
+    void packArrayHeader(int items) {
+        putCount(Code.FIXARRAY_PREFIX, Code.ARRAY16, items);
+    }
+
+    void packMapHeader(int entries) {
+        putCount(Code.FIXMAP_PREFIX, Code.MAP16, entries);
+    }
+
+    byte[] toByteArray() {
+        return Arrays.copyOf(bytes, size);
+    }
+
+    private void putCount(int fixPrefix, int code16, int count) {
+        if (count < 16) {
+            put(fixPrefix + count, 0, 0);
+        } else {
+            putShortest(code16, 2, count);
+        }
+    }
+
+    /** The formats of one type have consecutive codes, and each is twice as wide as the one before. */
+    private void putShortest(int code, int width, long value) {
+        int bits = Byte.SIZE * width;
+        if (width == Long.BYTES || (value < 0 ? value >= -(1L << (bits - 1)) : value < (1L << bits))) {
+            put(code, value, width);
+        } else {
+            putShortest(code + 1, 2 * width, value);
+        }
+    }
+
+    private void put(int code, long value, int width) {
+        reserve(1 + width);
+        bytes[size++] = (byte) code;
+        for (int i = width - 1; i >= 0; i--) {
+            bytes[size++] = (byte) (value >> (Byte.SIZE * i));
+        }
+    }
+
+    private void append(byte[] payload) {
+        reserve(payload.length);
+        System.arraycopy(payload, 0, bytes, size, payload.length);
+        size += payload.length;
+    }
+
+    private void reserve(int more) {
+        if (more > bytes.length - size) {
+            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, Math.addExact(size, more)));
+        }
+    }
+}
