@@ -37,12 +37,12 @@ find_java() {
     [ "${version:-17}" -ge 17 ] || fail "$java is version $version; Hearsay needs 17 or newer (set JAVA_HOME)"
 }
 
-# An archive of loaded classes saves a quarter of a short command's time. It belongs to one build of Java and one jar; without
+# An archive of loaded classes saves much of a short command's time. It belongs to one build of Java and one jar; without
 # it all works, slower. The first run lists the classes, the second archives them: older Javas cannot do it in one for all.
 make_archive() {
     new=$archives/.new.$$
     if "$java" -Xshare:off -XX:DumpLoadedClassList="$new.classes" -XX:+UseSerialGC -jar "$jar" warm-up &&
-        "$java" -Xshare:dump -XX:SharedClassListFile="$new.classes" -XX:SharedArchiveFile="$new" -jar "$jar"; then
+        "$java" -Xshare:dump -XX:+UseG1GC -XX:SharedClassListFile="$new.classes" -XX:SharedArchiveFile="$new" -jar "$jar"; then
         # Those of earlier builds of this Java.
         rm -f "${archive%@*}@"*
         mv -f "$new" "$archive"
@@ -53,7 +53,7 @@ make_archive() {
     rm -f "$new" "$new.classes"
 } >/dev/null 2>&1 </dev/null
 
-# Runs the program: all that matters is the first argument.
+# Runs the program with the options that suit the command.
 launch() {
     find_java
     archive=$archives/java$version@$release.jsa
@@ -64,18 +64,48 @@ launch() {
     fi
 
     command=${1:-}
+    # With -jar, Java indexes the jar to read its manifest. A short command needs nothing from there.
+    case "${*:-} " in
+        agent\ * | sim\ * | demo\ * | lab\ * | monitor\ * | state*\ watch\ *) set -- -jar "$jar" "$@" ;;
+        *) set -- -cp "$jar" dev.hearsay.agent.Main "$@" ;;
+    esac
     # shellcheck disable=SC2086 # HEARSAY_OPTS holds several options
-    set -- ${HEARSAY_OPTS:-} -jar "$jar" "$@"
-    # Only an agent and a simulation live long enough for the optimizing compiler to pay. A simulation of many members fills
-    # the memory, and nothing waits for its pauses. What ends at once needs no random addresses for its classes.
+    set -- ${HEARSAY_OPTS:-} "$@"
     case $command in
-        agent) set -- -XX:+UseSerialGC "$@" ;;
-        sim) set -- -XX:+UseParallelGC -XX:MaxRAMPercentage=70 "$@" ;;
+        agent)
+            # The heap starts small and grows with the cluster.
+            # The JVM's own housekeeping runs once a minute instead of several times a second.
+            collector=Serial
+            set -- -XX:InitialRAMPercentage=0 -XX:NewSize=2m \
+                -XX:GuaranteedSafepointInterval=60000 -XX:AsyncDeflationInterval=60000 \
+                -XX:ServiceThreadCleanupInterval=60000 "$@"
+            # glibc keeps the memory that the compilers have freed until it is asked. Elsewhere Java warns of this option.
+            [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
+            ;;
+        demo)
+            # It passes its options on to its agents.
+            collector=Serial
+            set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 "$@"
+            ;;
+        sim)
+            # A simulation of many members fills the memory, and nothing waits for its pauses.
+            collector=Parallel
+            set -- -XX:MaxRAMPercentage=70 "$@"
+            ;;
         *)
-            set -- -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions \
-                -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 "$@"
+            # What ends at once needs neither the optimizing compiler nor random addresses for its classes. Java 17 takes
+            # its module graph from the archive only with G1. A list of 10,000 members fits the young generation.
+            collector=G1
+            set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 -XX:NewSize=64m "$@"
             ;;
     esac
+    # Java refuses to start with two collectors.
+    case "${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+        *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;;
+        *) set -- "-XX:+Use${collector}GC" "$@" ;;
+    esac
+    # Not every build of Java has all these options.
+    [ "$command" = sim ] || set -- -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "$@"
     [ -s "$archive" ] && set -- -XX:SharedArchiveFile="$archive" -Xlog:disable -Xlog:all=error:stderr "$@"
     [ -t 1 ] && set -- -Dhearsay.terminal=true "$@"
     [ -t 2 ] && set -- -Dhearsay.terminal.err=true "$@"

@@ -42,6 +42,7 @@ class LauncherTest {
 
     private Path lib;
     private Path java;
+    private String options = "-Xmx1g -Dx=y";
 
     @BeforeEach
     void install() throws IOException {
@@ -105,6 +106,34 @@ class LauncherTest {
         assertTrue(arguments.indexOf("-Xmx1g") < arguments.indexOf("-jar"), arguments::toString);
     }
 
+    @Test
+    void aChosenCollectorIsTheOnlyOne() throws Exception {
+        options = "-XX:+UseZGC";
+        for (String command : List.of("agent", "sim", "members")) {
+            assertEquals(
+                    List.of(options),
+                    run(command).stream().filter(word -> word.endsWith("GC")).toList());
+        }
+    }
+
+    @Test
+    void anAgentKeepsTheOptimizingCompilerAndRoomToGrow() throws Exception {
+        options = "";
+        assertEquals(
+                List.of(),
+                run("agent").stream()
+                        .filter(word -> word.matches("-Xm[xn].*|-XX:(Max|TieredStop).*"))
+                        .toList());
+    }
+
+    @Test
+    void commandsThatWatchTheirReaderGetTheManifest() throws Exception {
+        assertTrue(run("monitor").contains("-jar"));
+        assertTrue(run("state", "watch").contains("-jar"));
+        assertTrue(run("state", "-format=json", "watch", "-type=map").contains("-jar"));
+        assertFalse(run("state", "list").contains("-jar"));
+    }
+
     private void release(String build) throws IOException {
         Files.writeString(
                 java.resolve("release"),
@@ -121,7 +150,7 @@ class LauncherTest {
         command.addAll(Arrays.asList(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().put("JAVA_HOME", java.toString());
-        builder.environment().put("HEARSAY_OPTS", "-Xmx1g -Dx=y");
+        builder.environment().put("HEARSAY_OPTS", options);
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
@@ -129,7 +158,8 @@ class LauncherTest {
     }
 
     private static List<String> behindJar(List<String> arguments) {
-        return arguments.subList(arguments.indexOf("-jar") + 2, arguments.size());
+        int first = arguments.contains("-jar") ? arguments.indexOf("-jar") + 2 : arguments.indexOf("-cp") + 3;
+        return arguments.subList(first, arguments.size());
     }
 
     private List<String> archives() throws IOException {
