@@ -23,7 +23,7 @@ public final class ConfigBuilder {
     int suspicionMaxMult = 6;
     int confirmations = 3;
     int secondOpinions = 3;
-    long goneTimeout = Duration.ofMillis(500).toNanos();
+    long goneTimeout = Duration.ofMillis(300).toNanos();
     long gossipInterval = Duration.ofMillis(200).toNanos();
     long forwardDelay = Duration.ofMillis(1).toNanos();
     int gossipFanout = 3;
@@ -211,9 +211,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How long a process may be gone: a suspect whose machine refuses connections to it, twice and half of this time apart,
-     * is given up after this time if somebody else accuses it, too (memberlist waits as it does for a silent one). Below the
-     * time of a restart, restarts are seen as failures. 0: a refusal counts as silence. Default 500 ms (WAN 3 s).
+     * How long a process may be gone: a suspect whose machine refuses connections at the start, the middle and the end of
+     * this time is given up if somebody else accuses it, too (memberlist waits as it does for a silent one). Below the
+     * time of a restart, restarts are seen as failures. 0: a refusal counts as silence. Default 300 ms (WAN 3 s).
      */
     public ConfigBuilder goneTimeout(Duration value) {
         goneTimeout = nanos("goneTimeout", value, 0);

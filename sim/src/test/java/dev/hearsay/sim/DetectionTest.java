@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Config;
@@ -54,13 +55,13 @@ class DetectionTest {
     }
 
     @Test
-    void a_killed_process_is_missed_by_all_within_two_seconds() {
-        within(untilAllKnow(Config.lan(), Fault.KILLED), 2_000, 4_000);
+    void a_killed_process_is_missed_by_all_within_a_third_of_a_second() {
+        within(untilAllKnow(Config.lan(), Fault.KILLED), 330, 333);
     }
 
     @Test
-    void a_stopped_process_is_missed_by_all_within_six_seconds() {
-        within(untilAllKnow(Config.lan(), Fault.STOPPED), 6_000, 7_500);
+    void a_stopped_process_is_missed_by_all_within_five_seconds() {
+        within(untilAllKnow(Config.lan(), Fault.STOPPED), 5_000, 7_000);
     }
 
     @Test
@@ -71,13 +72,32 @@ class DetectionTest {
     }
 
     @Test
-    void a_process_that_is_back_after_half_the_gone_timeout_is_not_given_up() {
+    void a_process_that_is_back_within_the_gone_timeout_is_not_given_up() {
         Seeds.each(Seeds.MANY, seed -> {
             Simulation sim = joined(Config.lan(), seed);
             Heard heard = Heard.in(sim);
-            sim.crash(VICTIM).run(Duration.ofMillis(250)).restart(VICTIM).join(VICTIM, 0);
+            // Steps of 15 ms, down from the last moment.
+            Duration down = Duration.ofMillis(299 - seed % 20 * 15);
+            sim.crash(VICTIM).run(down).restart(VICTIM).join(VICTIM, 0);
             sim.run(Duration.ofSeconds(30)).awaitAgreement(Duration.ofMinutes(5));
             assertEquals(List.of(), heard.about(Event.MemberFailed.class));
+        });
+    }
+
+    @Test
+    void a_late_confirmation_is_not_taken_for_a_local_pause() {
+        // Confirmations come only in turn, and the eighth usually after the deadline that it sets.
+        Config config =
+                Config.lan().toBuilder().secondOpinions(0).confirmations(8).build();
+        Seeds.each(Seeds.MANY, seed -> {
+            Simulation sim = joined(config, seed);
+            sim.listen(new Simulation.Listener() {
+                @Override
+                public void onEvent(SimNode node, Event event) {
+                    assertFalse(event instanceof Event.LocalPause, () -> node.name() + ": " + event);
+                }
+            });
+            sim.pause(VICTIM).awaitAllSee(NODES - 1, Duration.ofMinutes(2));
         });
     }
 
@@ -87,7 +107,7 @@ class DetectionTest {
             Simulation sim = joined(Config.lan(), seed);
             Heard heard = Heard.in(sim);
             for (int i = 0; i < 3; i++) {
-                long pause = 500 + seed * 131 % 2_500;
+                long pause = 3_800 - seed * 131 % 3_300;
                 sim.pause(VICTIM + i).run(Duration.ofMillis(pause)).resume(VICTIM + i);
                 sim.run(Duration.ofSeconds(5));
             }

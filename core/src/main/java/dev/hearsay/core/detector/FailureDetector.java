@@ -296,10 +296,12 @@ public final class FailureDetector implements Suspicions.Prober {
         if (failure == StreamFailure.CLOSED && !probe.broken()) {
             openStream(probe, out);
         } else if (failure == StreamFailure.REFUSED || failure == StreamFailure.CLOSED) {
-            probe.refuse();
+            probe.refuse(now);
             // The refusal took a round trip, so the ping is not given more than the least that pings are given.
             long chance = Math.min(probe.pingTime(), roundTrips.least() * (health.score() + 1));
-            if (probe.helpersAsked() || now - probe.begun() >= chance) {
+            if (probe.helpersAsked()
+                    || now - probe.begun() >= chance
+                    || suspicions.awaitsLastRefusal(probe.target().name(), now)) {
                 concludeRefused(probe, now, out);
             } else {
                 out.schedule(probe.begun() + chance - now, new Timer.ProbeTimeout(probe.number()));
@@ -376,9 +378,10 @@ public final class FailureDetector implements Suspicions.Prober {
         if (known != null && asked && known.claimed().live()) {
             counters.count(Counter.PROBES_FAILED);
             if (refused) {
-                suspicions.onRefusal(known, now, out);
+                suspicions.onRefusal(known, probe.refusedAt(), now, out);
             } else {
-                suspicions.onSilence(known, now, out);
+                boolean spokeMeanwhile = known.incarnation() != probe.target().incarnation();
+                suspicions.onSilence(known, spokeMeanwhile ? 0 : now - probe.begun(), now, out);
             }
         }
     }

@@ -249,7 +249,7 @@ public final class Heartbeats {
         Member known = table.find(state.name());
         if (known != null && known.claimed().live()) {
             counters.count(Counter.HEARTBEATS_MISSED);
-            suspicions.onSilence(known, now, out);
+            suspicions.onSilence(known, 0, now, out);
         }
     }
 

@@ -29,6 +29,7 @@ final class Probe {
     private boolean streamOpened;
     private boolean brokenBefore;
     private boolean refused;
+    private long refusedAt;
 
     /** A probe of the target, whose ping is still to be sent. */
     Probe(Member target, int number, Reason reason, long now) {
@@ -113,8 +114,13 @@ final class Probe {
     }
 
     /** The target's machine says that the process is gone. */
-    void refuse() {
+    void refuse(long now) {
         refused = true;
+        refusedAt = now;
+    }
+
+    long refusedAt() {
+        return refusedAt;
     }
 
     boolean refused() {

@@ -16,9 +16,8 @@ import java.util.List;
  *   timeout = max - (max - min) × ln(c + 1) / ln(k + 1)   after c confirmations, at least min;   min if k = 0
  * </pre>
  *
- * <p>That is for silence. If the member's machine has told this node twice, half of {@code goneTimeout} apart, that the
- * process is gone, and somebody else accuses it, too, then it has {@code goneTimeout} from the first time on
- * ({@link #refused}).
+ * <p>That is for silence. A process is gone if its machine refuses this node's connections for {@code goneTimeout}: at the
+ * start, halfway and at the end. It is given up then, or as soon as somebody else accuses it, too ({@link #refused}).
  */
 final class Suspicion {
     private static final long MILLI = 1_000_000;
@@ -35,6 +34,9 @@ final class Suspicion {
 
     /** The member keeps at least this much time, whatever the confirmations say. */
     private long least;
+
+    /** When evidence last came. It moves no deadline into the past: the timer would look late, as if this node had paused. */
+    private long evidenceAt;
 
     private long firstRefusal = NEVER;
     private long lastRefusal = NEVER;
@@ -53,6 +55,7 @@ final class Suspicion {
     Suspicion(long incarnation, String accuser, long since, long min, long max, int wanted) {
         this.incarnation = incarnation;
         this.since = since;
+        this.evidenceAt = since;
         this.min = min;
         this.max = max;
         this.wanted = wanted;
@@ -97,7 +100,7 @@ final class Suspicion {
 
     /** When the member is given up if it only stays silent, on the node's clock. */
     long deadline() {
-        return since + Math.max(least, timeout(accusers.size() - 1, wanted, min, max));
+        return Math.max(evidenceAt, since + Math.max(least, timeout(accusers.size() - 1, wanted, min, max)));
     }
 
     /**
@@ -108,11 +111,12 @@ final class Suspicion {
      * @param alone whether nobody is there who could accuse the member, too
      */
     long deadline(long goneTimeout, String self, boolean alone) {
-        boolean gone = goneTimeout > 0 && firstRefusal != NEVER && lastRefusal - firstRefusal >= goneTimeout / 2;
-        if (gone && (alone || accusedByAnother(self))) {
-            return Math.min(deadline(), firstRefusal + goneTimeout);
-        }
-        return deadline();
+        return gone(goneTimeout) && (alone || accusedByAnother(self)) ? evidenceAt : deadline();
+    }
+
+    /** Whether the member's machine has refused connections for that long. */
+    boolean gone(long goneTimeout) {
+        return goneTimeout > 0 && firstRefusal != NEVER && lastRefusal - firstRefusal >= goneTimeout;
     }
 
     boolean accusedBy(String member) {
@@ -124,13 +128,19 @@ final class Suspicion {
     }
 
     /** Takes note of another accuser. False if it adds nothing: not new, or enough have confirmed. */
-    boolean confirm(String accuser) {
+    boolean confirm(String accuser, long now) {
         // One is noted in any case: a refusal counts only if somebody else accuses, too.
         if (accusers.size() - 1 >= Math.max(1, wanted) || accusers.contains(accuser)) {
             return false;
         }
+        noteEvidence(now);
         accusers.add(accuser);
         return true;
+    }
+
+    /** A deadline that has passed stays where it is. */
+    private void noteEvidence(long now) {
+        evidenceAt = Math.min(now, deadline());
     }
 
     /** The member has shown that it lives: it gets the shortest timeout again, from now. */
@@ -159,12 +169,21 @@ final class Suspicion {
         return due;
     }
 
-    /** The member's machine has told this node that the process is gone. Returns whether that is new. */
-    boolean refused(long now) {
-        boolean first = firstRefusal == NEVER;
-        firstRefusal = first ? now : firstRefusal;
-        lastRefusal = now;
-        return first;
+    /** The member's machine refused a connection at that time, and the member has not answered until now. */
+    void refused(long at, long now) {
+        noteEvidence(now);
+        firstRefusal = firstRefusal == NEVER ? at : firstRefusal;
+        lastRefusal = Math.max(lastRefusal, at);
+    }
+
+    /** When to try again after a refusal: halfway through the timeout, then at its end. */
+    long nextConnection(long goneTimeout) {
+        return firstRefusal + (lastRefusal == firstRefusal ? goneTimeout / 2 : goneTimeout);
+    }
+
+    /** Whether two probes were refused and unanswered, and the timeout is over. */
+    boolean awaitsLastRefusal(long goneTimeout, long now) {
+        return lastRefusal != firstRefusal && now - firstRefusal >= goneTimeout;
     }
 
     /** This node will probe the member itself then, or earlier if it was to be earlier. */

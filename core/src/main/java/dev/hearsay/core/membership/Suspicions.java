@@ -106,8 +106,12 @@ public final class Suspicions {
         prober.probe(member, now, out);
     }
 
-    /** The member has not answered a probe, or its heartbeats stay away: this node accuses it, or confirms what others say. */
-    public void onSilence(Member member, long now, Outbox out) {
+    /**
+     * The member has not answered a probe, or its heartbeats stay away: this node accuses it, or confirms what others say.
+     *
+     * @param waited how long the probe has waited for this incarnation, in nanoseconds; 0 without a probe
+     */
+    public void onSilence(Member member, long waited, long now, Outbox out) {
         Death death = unsuspected.remove(member.name());
         if (death != null
                 && now - death.at < UNSUSPECTED_NANOS
@@ -116,25 +120,35 @@ public final class Suspicions {
             damping.accused(member.name(), node.name(), now);
             giveUp(member, death.news, member.leaving() ? MemberState.LEFT : MemberState.DEAD, now, out);
         } else {
-            onSuspect(new Message.Suspect(member.name(), member.incarnation(), node.name()), now, out);
+            accuse(new Message.Suspect(member.name(), member.incarnation(), node.name()), waited, now, out);
         }
     }
 
     /**
      * The member's machine has answered, and said that the process is gone: it refused a stream, or closed it twice. Only the machine
-     * can say that, however slow or deaf this node may be. It is asked once more later: a process that is only being restarted is
+     * can say that, however slow or deaf this node may be. It is asked twice more: a process that is only being restarted is
      * back by then. That stays with this node, as memberlist's {@code suspect} has no room for it.
+     *
+     * @param at when the stream was refused
      */
-    public void onRefusal(Member member, long now, Outbox out) {
-        onSilence(member, now, out);
+    public void onRefusal(Member member, long at, long now, Outbox out) {
+        onSilence(member, 0, now, out);
         Suspicion suspicion = suspicions.get(member.name());
         if (suspicion == null || config.goneTimeoutNanos() == 0) {
             return;
         }
-        if (suspicion.refused(now)) {
-            probeIn(config.goneTimeoutNanos() / 2, member.name(), suspicion, now, out);
+        suspicion.refused(at, now);
+        if (!suspicion.gone(config.goneTimeoutNanos())) {
+            long next = suspicion.nextConnection(config.goneTimeoutNanos());
+            probeIn(Math.max(0, next - now), member.name(), suspicion, now, out);
         }
         schedule(member.name(), suspicion, now, out);
+    }
+
+    /** Whether one more refusal shows that the process is gone. Two pings have had their time by then, so a third need not. */
+    public boolean awaitsLastRefusal(String member, long now) {
+        Suspicion suspicion = suspicions.get(member);
+        return suspicion != null && suspicion.awaitsLastRefusal(config.goneTimeoutNanos(), now);
     }
 
     /**
@@ -153,6 +167,10 @@ public final class Suspicions {
 
     /** Somebody, perhaps this node itself, could not reach the member (memberlist's {@code suspectNode}). */
     public void onSuspect(Message.Suspect news, long now, Outbox out) {
+        accuse(news, 0, now, out);
+    }
+
+    private void accuse(Message.Suspect news, long waited, long now, Outbox out) {
         Member known = table.find(news.node());
         if (known != null && node.isSelf(known)) {
             membership.defend(news.incarnation());
@@ -161,7 +179,7 @@ public final class Suspicions {
         } else if (Precedence.overrides(
                 MemberState.SUSPECT, news.incarnation(), known.claimed(), known.incarnation())) {
             if (credible(news.accuser(), now)) {
-                suspect(known, news, now, out);
+                suspect(known, news, waited, now, out);
             }
         } else if (known.claimed() == MemberState.SUSPECT && news.incarnation() == known.incarnation()) {
             if (credible(news.accuser(), now)) {
@@ -172,7 +190,7 @@ public final class Suspicions {
         }
     }
 
-    private void suspect(Member known, Message.Suspect news, long now, Outbox out) {
+    private void suspect(Member known, Message.Suspect news, long waited, long now, Outbox out) {
         Member suspect = known.become(MemberState.SUSPECT, news.incarnation(), now);
         damping.accused(news.node(), news.accuser(), now);
         rumors.spread(news);
@@ -183,7 +201,7 @@ public final class Suspicions {
                 news.incarnation(),
                 news.accuser(),
                 now,
-                min,
+                shortened(min, waited),
                 min * config.suspicionMaxMult(),
                 Suspicion.confirmationsWanted(config.confirmations(), n));
         suspicions.put(news.node(), suspicion);
@@ -191,6 +209,19 @@ public final class Suspicions {
         if (!news.accuser().equals(node.name()) && givesOpinion(n) && !health.away(now, now, out)) {
             probeIn(node.random().delayBelow(OPINION_SPREAD_NANOS), news.node(), suspicion, now, out);
         }
+    }
+
+    /**
+     * The shortest timeout, less the time that this node's probe has waited already. The timeout grows with the cluster so
+     * that gossip can reach the suspect. Second opinions tell it directly, so that growth may overlap the probe. The timeout of
+     * a small cluster always remains, and a node in poor health deducts nothing.
+     */
+    private long shortened(long min, long waited) {
+        if (config.secondOpinions() == 0 || health.score() > 0) {
+            return min;
+        }
+        long period = config.protocolPeriodNanos();
+        return Math.max(Suspicion.minTimeout(config.suspicionMult(), 1, period), min - Math.min(waited, period));
     }
 
     /**
@@ -206,7 +237,7 @@ public final class Suspicions {
     private void confirm(Message.Suspect news, long now, Outbox out) {
         damping.accused(news.node(), news.accuser(), now);
         Suspicion suspicion = suspicions.get(news.node());
-        if (suspicion != null && suspicion.confirm(news.accuser())) {
+        if (suspicion != null && suspicion.confirm(news.accuser(), now)) {
             schedule(news.node(), suspicion, now, out);
             rumors.spread(news);
         } else {
@@ -297,7 +328,7 @@ public final class Suspicions {
             if (now >= deadline - config.protocolPeriodNanos()) {
                 remind(member, suspicion, now, out);
             }
-        } else if (health.away(deadline, now, out)) {
+        } else if (health.away(suspicion.deadline(), now, out)) {
             suspicion.notBefore(now + config.protocolPeriodNanos());
             schedule(timer.node(), suspicion, now, out);
         } else if (now >= suspicion.deadline() && suspicion.lastLook()) {

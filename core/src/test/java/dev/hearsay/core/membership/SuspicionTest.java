@@ -34,27 +34,27 @@ class SuspicionTest {
     @Test
     void onlyIndependentAccusersConfirm() {
         Suspicion suspicion = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 2);
-        assertFalse(suspicion.confirm("a"));
-        assertTrue(suspicion.confirm("b"));
-        assertFalse(suspicion.confirm("b"));
-        assertTrue(suspicion.confirm("c"));
-        assertFalse(suspicion.confirm("d"));
+        assertFalse(suspicion.confirm("a", 0));
+        assertTrue(suspicion.confirm("b", 0));
+        assertFalse(suspicion.confirm("b", 0));
+        assertTrue(suspicion.confirm("c", 0));
+        assertFalse(suspicion.confirm("d", 0));
         assertEquals(4 * SECOND, suspicion.deadline());
     }
 
     @Test
-    void aProcessIsGoneIfRefusedTwiceByThisNodeAndAccusedByAnother() {
+    void aProcessIsGoneIfRefusedForTheGoneTimeoutAndAccusedByAnother() {
         Suspicion suspicion = new Suspicion(1, "me", 0, 4 * SECOND, 24 * SECOND, 3);
         long patient = 24 * SECOND;
-        assertTrue(suspicion.refused(SECOND));
+        suspicion.refused(SECOND, SECOND);
         assertEquals(patient, suspicion.deadline(SECOND, "me", true));
-        assertFalse(suspicion.refused(SECOND + SECOND / 2 - 1));
+        suspicion.refused(2 * SECOND - 1, 2 * SECOND - 1);
         assertEquals(patient, suspicion.deadline(SECOND, "me", true), "too soon after the first");
-        suspicion.refused(SECOND + SECOND / 2);
+        suspicion.refused(2 * SECOND, 2 * SECOND);
         assertEquals(patient, suspicion.deadline(SECOND, "me", false), "nobody else");
         assertEquals(2 * SECOND, suspicion.deadline(SECOND, "me", true), "nobody else there to ask");
         assertEquals(patient, suspicion.deadline(0, "me", true), "switched off");
-        suspicion.confirm("b");
+        suspicion.confirm("b", 2 * SECOND);
         assertEquals(2 * SECOND, suspicion.deadline(SECOND, "me", false));
         suspicion.answered(SECOND + SECOND / 2);
         assertTrue(suspicion.deadline(SECOND, "me", false) >= 5 * SECOND, "back");
@@ -69,7 +69,7 @@ class SuspicionTest {
         assertTrue(unconfirmed.lastLook());
 
         Suspicion confirmed = new Suspicion(1, "a", 0, 4 * SECOND, 24 * SECOND, 1);
-        confirmed.confirm("b");
+        confirmed.confirm("b", 0);
         assertFalse(confirmed.lastLook());
         confirmed.answered(SECOND);
         assertTrue(confirmed.lastLook());
