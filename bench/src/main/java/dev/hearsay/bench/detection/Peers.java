@@ -1,164 +1,100 @@
 package dev.hearsay.bench.detection;
 
-import dev.hearsay.bench.Machine;
-import java.io.File;
+import dev.hearsay.bench.detection.Trial.Step;
+import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.LinkedHashMap;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Twenty members of each system on loopback, one system after the other, each with its documented settings for a local network:
- * what a member costs while nothing happens, how long news takes to reach all, and how long until all know that one is dead or
- * hangs. Nineteen watch; a victim is a process of its own.
+ * Compares twenty members of each system: idle cost, the time a message takes to all, and the time until all know that a member
+ * is dead or hangs.
+ *
+ * <p>All systems run at once, each in its own network namespace. Idle cost is counted per process and per namespace. While a
+ * message is timed, the other systems are suspended. While a quick detection is timed, they are idle. Only the waits for
+ * timeouts, which take seconds, overlap with the start of other victims.
  */
 public final class Peers {
-    private static final int WATCHERS = 19;
-    private static final int FIRST_VICTIM = 30;
-    private static final int BOUND_SECONDS = 180;
-    private static final int IDLE_SECONDS = 60;
-    private static final int SETTLE_SECONDS = 3;
+/** Each victim needs an address of one /24 network. */
+private static final int MAX_RUNS = 40;
 
-    /** Until young members have ended what they do only at first. */
-    private static final int YOUNG_SECONDS = 40;
+/** Until young members have ended what they do only at first. */
+private static final int YOUNG_SECONDS = 40;
 
-    private final String system;
-    private final Pool pool;
-    private final int runs;
-    private final Map<Figure, List<Double>> measured = new EnumMap<>(Figure.class);
-    private int nextVictim = FIRST_VICTIM;
+/** For suspended members to catch up. */
+private static final int RESUME_MILLIS = 600;
 
-    /** What is measured, in the order of the table. */
-    enum Figure {
-        CPU("CPU a member, idle", "millicores"),
-        BYTES("bytes/s a member, idle", "B/s"),
-        NEWS("message to all", "ms"),
-        KILLED("kill -9 seen by all", "s"),
-        STOPPED("SIGSTOP seen by all", "s");
+private final List<IsolatedTrial> trials = new ArrayList<>();
+private final int runs;
 
-        final String title;
-        final String unit;
+private Peers(int runs) { this.runs = runs; }
 
-        Figure(String title, String unit) {
-            this.title = title;
-            this.unit = unit;
-        }
-    }
+/** Arguments: the number of runs (5), a file for the picture (- for none), and systems (all). Exits with 1 if one fails. */
+public static void main(String[] args) throws Exception {
+int runs = args.length > 0 ? Integer.parseInt(args[0]) : 5;
+if (runs < 1 || runs > MAX_RUNS) { throw new IllegalArgumentException("runs must be 1 to " + MAX_RUNS + ", not " + runs); }
+List<PeerSystem> systems = args.length > 2 ? Arrays.stream(args).skip(2).map(PeerSystem::of).toList() : List.of(PeerSystem.values());
+Peers peers = new Peers(runs);
+peers.measure(systems);
+System.out.println(PeersTable.text(peers.trials));
+if (args.length > 1 && !args[1].equals("-")) {
+Files.writeString(Path.of(args[1]), PeersChart.svg(peers.trials));
+}
+System.exit(peers.trials.stream().anyMatch(IsolatedTrial::failed) ? 1 : 0);
+}
 
-    private Peers(String system, Pool pool, int runs) {
-        this.system = system;
-        this.pool = pool;
-        this.runs = runs;
-        for (Figure figure : Figure.values()) {
-            measured.put(figure, new ArrayList<>());
-        }
-    }
+private void measure(List<PeerSystem> systems) throws IOException, InterruptedException {
+try {
+for (PeerSystem system : systems) {
+IsolatedTrial trial = IsolatedTrial.start(system);
+trials.add(trial);
+trial.take(Step.START);
+}
+TimeUnit.SECONDS.sleep(YOUNG_SECONDS);
+together(trials, trial -> repeat(runs, trial, Step.IDLE));
+for (int run = 0; run < runs; run++) {
+for (IsolatedTrial trial : trials) { timeMessage(trial); }
+}
+timeQuickKills();
+together(trials, this::timeTimeouts);
+} finally {
+trials.forEach(IsolatedTrial::stop);
+}
+}
 
-    /** Measures. Arguments: the number of runs (5), a file for the picture (- for none), and systems (all). */
-    public static void main(String[] args) throws Exception {
-        int runs = args.length > 0 ? Integer.parseInt(args[0]) : 5;
-        Path picture = args.length > 1 && !args[1].equals("-") ? Path.of(args[1]) : null;
-        List<String> systems = args.length > 2
-                ? List.of(args).subList(2, args.length)
-                : List.of("hearsay", "jgroups", "hazelcast", "scalecube", "pekko", "serf");
-        Map<String, Map<Figure, List<Double>>> results = new LinkedHashMap<>();
-        for (String system : systems) {
-            Peers peers = new Peers(system, pool(system), runs);
-            peers.measure();
-            results.put(system, peers.measured);
-        }
-        System.out.println(PeersTable.text(results));
-        if (picture != null) {
-            Files.writeString(picture, PeersTable.svg(results));
-            System.out.println(picture + " written");
-        }
-        System.exit(0);
-    }
+/** The others stand still for one message only, far less than any failure detector's timeout. */
+private void timeMessage(IsolatedTrial trial) throws IOException, InterruptedException {
+List<ProcessHandle> others = trials.stream().filter(other -> !other.equals(trial)).flatMap(IsolatedTrial::members).toList();
+Pool.signal("STOP", others);
+trial.take(Step.NEWS);
+Pool.signal("CONT", others);
+TimeUnit.MILLISECONDS.sleep(RESUME_MILLIS);
+}
 
-    private static Pool pool(String system) {
-        String network = "127.93.73";
-        return switch (system) {
-            case "hearsay" -> new PrintingPool(network, (first, last) -> OurPool.host(network, first, last));
-            case "serf" -> new Pool.Serf("127.93.74");
-            default -> new PrintingPool(network, (first, last) -> peer(system, first, last));
-        };
-    }
+private void timeQuickKills() {
+List<IsolatedTrial> quick = trials.stream().filter(trial -> trial.system.watchesConnections()).toList();
+for (int run = 0; run < runs; run++) {
+together(quick, trial -> trial.take(Step.JOIN));
+quick.forEach(trial -> trial.take(Step.KILL));
+}
+}
 
-    /** With its own libraries, which would not go together with ours. */
-    private static List<String> peer(String system, int first, int last) {
-        String peers = "bench/peers/target/";
-        return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-Xmx512m",
-                "-Djava.net.preferIPv4Stack=true",
-                "-cp",
-                peers + "classes" + File.pathSeparator + peers + "lib/*",
-                "dev.hearsay.peers.PeerHost",
-                system,
-                "1",
-                String.valueOf(first),
-                String.valueOf(last));
-    }
+private void timeTimeouts(IsolatedTrial trial) {
+repeat(runs * trial.system.stopsPerRun(), trial, Step.JOIN, Step.STOP);
+if (!trial.system.watchesConnections()) { repeat(runs, trial, Step.JOIN, Step.KILL); }
+trial.stop();
+}
 
-    private void measure() throws Exception {
-        try (Pool closing = pool) {
-            closing.startComplete(WATCHERS, BOUND_SECONDS);
-            TimeUnit.SECONDS.sleep(YOUNG_SECONDS);
-            for (int run = 1; run <= runs; run++) {
-                idle(IDLE_SECONDS / runs);
-            }
-            for (int run = 1; run <= runs; run++) {
-                news("news" + run);
-            }
-            for (int run = 1; run <= runs; run++) {
-                silence(Figure.KILLED, "KILL");
-                silence(Figure.STOPPED, "STOP");
-            }
-        } catch (IOException | IllegalStateException e) {
-            System.out.println(system + ": stopped: " + e.getMessage());
-        }
-    }
+private static void repeat(int times, IsolatedTrial trial, Step... steps) {
+for (int i = 0; i < times; i++) { Arrays.stream(steps).forEach(trial::take); }
+}
 
-    private void idle(int seconds) throws Exception {
-        long cpu = pool.cpuNanos();
-        long bytes = Machine.loopbackBytes();
-        long start = System.nanoTime();
-        TimeUnit.SECONDS.sleep(seconds);
-        double took = Machine.seconds(start);
-        add(Figure.CPU, (pool.cpuNanos() - cpu) / 1e6 / took / WATCHERS);
-        add(Figure.BYTES, (Machine.loopbackBytes() - bytes) / took / WATCHERS);
-    }
-
-    private void news(String word) throws Exception {
-        long begun = System.nanoTime();
-        pool.say(word);
-        add(Figure.NEWS, (pool.views.await(pool.others("n1"), word, true, BOUND_SECONDS) - begun) / 1e6);
-        TimeUnit.SECONDS.sleep(1);
-    }
-
-    private void silence(Figure figure, String signal) throws Exception {
-        int number = nextVictim++;
-        String victim = "n" + number;
-        Process process = pool.victim(victim, number);
-        pool.views.await(pool.watchers, victim, true, BOUND_SECONDS);
-        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-        long begun = System.nanoTime();
-        Pool.signal(signal, process);
-        add(figure, (pool.views.await(pool.watchers, victim, false, BOUND_SECONDS) - begun) / 1e9);
-        process.destroyForcibly().waitFor();
-        TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
-    }
-
-    private void add(Figure figure, double value) {
-        measured.computeIfAbsent(figure, any -> new ArrayList<>()).add(value);
-        System.out.println(
-                String.format(Locale.ROOT, "%-10s %-24s %10.2f %s", system, figure.title, value, figure.unit));
-    }
+private static void together(List<IsolatedTrial> some, Consumer<IsolatedTrial> action) {
+CompletableFuture.allOf(some.stream().map(trial -> CompletableFuture.runAsync(() -> action.accept(trial), task -> new Thread(task).start())).toArray(CompletableFuture<?>[]::new)).join();
+}
 }

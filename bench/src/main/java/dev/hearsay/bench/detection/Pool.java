@@ -1,11 +1,12 @@
 package dev.hearsay.bench.detection;
 
+import java.util.stream.Collectors;
+import java.util.concurrent.CopyOnWriteArrayList;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.bench.Machine;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -20,7 +21,7 @@ abstract class Pool implements AutoCloseable {
     final Views views = new Views();
     final Set<String> watchers = new LinkedHashSet<>();
     final String network;
-    private final List<Process> processes = new ArrayList<>();
+    private final List<Process> processes = new CopyOnWriteArrayList<>();
 
     Pool(String network) {
         this.network = network;
@@ -46,7 +47,13 @@ abstract class Pool implements AutoCloseable {
 
     /** With the shell's own kill: its start is part of what is measured, a few milliseconds. */
     static void signal(String name, Process process) throws IOException, InterruptedException {
-        int code = new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+signal(name, List.of(process.toHandle()));
+}
+
+static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
+if (processes.isEmpty()) { return; }
+String ids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
+int code = new ProcessBuilder("sh", "-c", "kill -" + name + ids)
                 .start()
                 .waitFor();
         if (code != 0) {

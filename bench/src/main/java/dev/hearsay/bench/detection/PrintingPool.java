@@ -1,5 +1,7 @@
 package dev.hearsay.bench.detection;
 
+import java.util.Set;
+import java.util.ArrayList;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -13,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 class PrintingPool extends Pool {
     private static final int MEMBERS_PER_PROCESS = 5;
+private static final int SEED_SECONDS = 180;
 
     private final Program program;
+private final int perProcess;
     private @Nullable Writer first;
 
     /** A command that runs members first to last, who join through n1. */
@@ -23,26 +27,33 @@ class PrintingPool extends Pool {
     }
 
     PrintingPool(String network, Program program) {
-        super(network);
+this(network, MEMBERS_PER_PROCESS, program);
+}
+
+PrintingPool(String network, int perProcess, Program program) {
+super(network);
+this.perProcess = perProcess;
         this.program = program;
     }
 
     @Override
     void start(int members) throws Exception {
-        for (int from = 1; from <= members; from += MEMBERS_PER_PROCESS) {
-            int to = Math.min(members, from + MEMBERS_PER_PROCESS - 1);
+        for (int from = 1; from <= members; from += perProcess) {
+            int to = Math.min(members, from + perProcess - 1);
             for (int i = from; i <= to; i++) {
                 watchers.add("n" + i);
             }
-            Process host = host(from, to);
+            Process host = host(program.command(from, to));
             if (first == null) {
                 first = host.outputWriter(StandardCharsets.UTF_8);
+// The others need a seed that is up.
+views.await(Set.of("n1"), "n2", true, SEED_SECONDS);
             }
         }
     }
 
-    private Process host(int from, int to) throws IOException {
-        Process host = run(program.command(from, to), ProcessBuilder.Redirect.PIPE);
+    private Process host(List<String> command) throws IOException {
+        Process host = run(command, ProcessBuilder.Redirect.PIPE);
         read(() -> lines(host));
         return host;
     }
@@ -56,7 +67,7 @@ class PrintingPool extends Pool {
                 }
             }
         } catch (IOException e) {
-            System.out.println("a host is gone: " + e.getMessage());
+            System.err.println("a host is gone: " + e.getMessage());
         }
     }
 
@@ -72,6 +83,9 @@ class PrintingPool extends Pool {
     /** Its name is n and the number. */
     @Override
     Process victim(String name, int number) throws IOException {
-        return host(number, number);
+        // A starting JVM must not take the processor from members that are being timed.
+List<String> command = new ArrayList<>(List.of("nice"));
+command.addAll(program.command(number, number));
+return host(command);
     }
 }
