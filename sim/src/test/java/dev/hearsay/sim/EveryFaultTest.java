@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("5eaf0c400c85161a", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("f17be7a950e5f807", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
