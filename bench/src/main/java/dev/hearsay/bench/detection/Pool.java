@@ -1,7 +1,5 @@
 package dev.hearsay.bench.detection;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CopyOnWriteArrayList;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.bench.LoopbackAgent;
@@ -11,6 +9,8 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,15 +47,15 @@ abstract class Pool implements AutoCloseable {
 
     /** With the shell's own kill: its start is part of what is measured, a few milliseconds. */
     static void signal(String name, Process process) throws IOException, InterruptedException {
-signal(name, List.of(process.toHandle()));
-}
+        signal(name, List.of(process.toHandle()));
+    }
 
-static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
-if (processes.isEmpty()) { return; }
-String ids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
-int code = new ProcessBuilder("sh", "-c", "kill -" + name + ids)
-                .start()
-                .waitFor();
+    static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {
+        if (processes.isEmpty()) {
+            return;
+        }
+        String ids = processes.stream().map(process -> " " + process.pid()).collect(Collectors.joining());
+        int code = new ProcessBuilder("sh", "-c", "kill -" + name + ids).start().waitFor();
         if (code != 0) {
             throw new IOException("kill -" + name + " exits with " + code);
         }

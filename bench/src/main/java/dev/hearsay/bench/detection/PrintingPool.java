@@ -1,12 +1,12 @@
 package dev.hearsay.bench.detection;
 
-import java.util.Set;
-import java.util.ArrayList;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 class PrintingPool extends Pool {
     private static final int MEMBERS_PER_PROCESS = 5;
-private static final int SEED_SECONDS = 180;
+    private static final int SEED_SECONDS = 180;
 
     private final Program program;
-private final int perProcess;
+    private final int perProcess;
     private @Nullable Writer first;
 
     /** A command that runs members first to last, who join through n1. */
@@ -27,12 +27,12 @@ private final int perProcess;
     }
 
     PrintingPool(String network, Program program) {
-this(network, MEMBERS_PER_PROCESS, program);
-}
+        this(network, MEMBERS_PER_PROCESS, program);
+    }
 
-PrintingPool(String network, int perProcess, Program program) {
-super(network);
-this.perProcess = perProcess;
+    PrintingPool(String network, int perProcess, Program program) {
+        super(network);
+        this.perProcess = perProcess;
         this.program = program;
     }
 
@@ -46,8 +46,8 @@ this.perProcess = perProcess;
             Process host = host(program.command(from, to));
             if (first == null) {
                 first = host.outputWriter(StandardCharsets.UTF_8);
-// The others need a seed that is up.
-views.await(Set.of("n1"), "n2", true, SEED_SECONDS);
+                // The others need a seed that is up.
+                views.await(Set.of("n1"), "n2", true, SEED_SECONDS);
             }
         }
     }
@@ -84,8 +84,8 @@ views.await(Set.of("n1"), "n2", true, SEED_SECONDS);
     @Override
     Process victim(String name, int number) throws IOException {
         // A starting JVM must not take the processor from members that are being timed.
-List<String> command = new ArrayList<>(List.of("nice"));
-command.addAll(program.command(number, number));
-return host(command);
+        List<String> command = new ArrayList<>(List.of("nice"));
+        command.addAll(program.command(number, number));
+        return host(command);
     }
 }
