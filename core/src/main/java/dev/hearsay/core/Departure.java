@@ -83,6 +83,8 @@ final class Departure {
         if (step == Step.STAYING) {
             membership.updateMeta(meta, out);
             guards.tell(membership.self().toAlive(), out);
+            // A member that gossip misses would suspect this node at its next probe.
+            gossip.mail(membership.self().toAlive(), out);
             enter(Step.FAREWELL, now, out);
         }
     }
@@ -123,6 +125,10 @@ final class Departure {
             echoes++;
         } else if (step == Step.FAREWELL && heard()) {
             complete(out);
+        }
+        if (step == Step.ANNOUNCING || step == Step.FAREWELL) {
+            // The steps count rounds, also those in which nothing is left to send.
+            gossip.tickAgain(now, out);
         }
     }
 

@@ -74,8 +74,20 @@ public sealed interface Message {
         }
     }
 
-    /** "I am here": the answer to a {@link Ping}; with the sender's network coordinate, if Serf is above it and it has one. */
-    record Ack(int sequence, @Nullable Coordinate coordinate) implements Message {
+    /**
+     * "I am here": the answer to the {@link Ping} or {@link IndirectPing} with that sequence number.
+     *
+     * @param sequence of the ping
+     * @param coordinate where the sender is in the network; null if it does not say
+     * @param compact whether the payload has Hearsay's short form, which rounds the coordinate, instead of Serf's
+     * @param stateSum the sum of the sender's shared state; 0 if it has none, or if the ack is not compact
+     */
+    record Ack(int sequence, @Nullable Coordinate coordinate, boolean compact, long stateSum) implements Message {
+        /** An ack as memberlist and Serf send it. */
+        public Ack(int sequence, @Nullable Coordinate coordinate) {
+            this(sequence, coordinate, false, 0);
+        }
+
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
             to.onAck(from, this, now, out);

@@ -6,6 +6,7 @@ import dev.hearsay.core.detector.FailureDetector;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.detector.Heartbeats;
 import dev.hearsay.core.detector.PingResponder;
+import dev.hearsay.core.detector.ProbePayloads;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
@@ -120,7 +121,10 @@ public final class Node {
         suspicions = membership.suspicions();
         boolean places = delegate.serf() && delegate.serfConfig().coordinates();
         coordinates = new Coordinates(places, counters, new Prng(Prng.mix(seed + 1)));
-        responder = new PingResponder(context, membership, gossip, answers, coordinates, new Prng(~seed).nextInt());
+        StateConfig shared = delegate.serf() ? delegate.stateConfig() : StateConfig.OFF;
+        state = new SharedState(context.with(new Prng(Prng.mix(seed + 3))), shared);
+        ProbePayloads payloads = new ProbePayloads(context, coordinates, state::sum);
+        responder = new PingResponder(context, membership, gossip, answers, payloads, new Prng(~seed).nextInt());
         heartbeats = new Heartbeats(context.with(new Prng(~seed + 3)), membership, gossip);
         detector = new FailureDetector(context, membership, gossip, responder, coordinates, heartbeats);
         suspicions.lookWith(detector);
@@ -135,8 +139,6 @@ public final class Node {
         reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
-        StateConfig shared = delegate.serf() ? delegate.stateConfig() : StateConfig.OFF;
-        state = new SharedState(context.with(new Prng(Prng.mix(seed + 3))), shared);
         streams = new StreamRouter(this, router);
     }
 
@@ -217,6 +219,12 @@ public final class Node {
         router.afterInput(now, out);
     }
 
+    /** Whether the timer is known to have no effect any more. A driver may drop it instead of waking up for it. */
+    public boolean isStale(Timer timer) {
+        return (timer instanceof Timer.ProbeTimeout timeout && !detector.awaits(timeout.sequence()))
+                || (timer instanceof Timer.ProbeEnd end && !detector.awaits(end.sequence()));
+    }
+
     /** A packet to that address did not leave this machine: no route, no permission, an interface that is down. */
     public void onSendFailed(Address to, long now, Outbox out) {
         detector.onSendFailed(to, now, out);
@@ -257,6 +265,7 @@ public final class Node {
     public void moveTo(Address address, long now, Outbox out) {
         departure.move(address, now, out);
         forwarding.afterInput(now, out);
+        gossip.tickIfNews(now, out);
     }
 
     /**
@@ -342,6 +351,7 @@ public final class Node {
         if (!forwarding.mail(message, now, out)) {
             mailBatch.add(message, now, out);
         }
+        gossip.tickIfNews(now, out);
     }
 
     /** Ends a query of this node without a word; no effect if it has ended. */

@@ -15,6 +15,7 @@ final class Router implements Message.Receiver, Timer.Handler {
     void afterInput(long now, Outbox out) {
         node.queries.afterInput(out);
         node.forwarding.afterInput(now, out);
+        node.gossip.tickIfNews(now, out);
     }
 
     @Override
@@ -29,6 +30,9 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onAck(Address from, Message.Ack ack, long now, Outbox out) {
+        if (ack.compact() && node.detector.awaits(ack.sequence())) {
+            node.state.onHint(from, ack.stateSum(), now, out);
+        }
         node.detector.onAck(from, ack, now, out);
     }
 

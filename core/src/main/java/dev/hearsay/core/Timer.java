@@ -9,6 +9,30 @@ public sealed interface Timer {
     /** Hands this timer to the handler's method for its kind. */
     void fire(Handler to, long now, Outbox out);
 
+    /** How many nanoseconds a driver may add to that delay, so that this timer shares a wake-up with another. */
+    default long slackNanos(long delayNanos) {
+        return 0;
+    }
+
+    /** A timer at which silence counts against a member. While one is pending, the driver watches closely for its own pauses. */
+    sealed interface Judging extends Timer {}
+
+    /** Periodic work, which may come a tenth late, or a second if that does not double its delay. */
+    sealed interface Chore extends Timer {
+        @Override
+        default long slackNanos(long delayNanos) {
+            return Math.max(delayNanos / 10, Math.min(delayNanos, 1_000_000_000L));
+        }
+    }
+
+    /** A frequent look that mostly finds nothing to do. It may take twice its delay. */
+    sealed interface Check extends Timer {
+        @Override
+        default long slackNanos(long delayNanos) {
+            return delayNanos;
+        }
+    }
+
     /** The protocol period is over: probe the next member (SWIM, section 4.3). */
     record ProtocolPeriod() implements Timer {
         @Override
@@ -26,7 +50,7 @@ public sealed interface Timer {
     }
 
     /** The direct ping with this sequence number has had its chance: ask others. */
-    record ProbeTimeout(int sequence) implements Timer {
+    record ProbeTimeout(int sequence) implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onProbeTimeout(this, now, out);
@@ -34,7 +58,7 @@ public sealed interface Timer {
     }
 
     /** The probe with this sequence number has had its time, or a part of it: see what has come. */
-    record ProbeEnd(int sequence) implements Timer {
+    record ProbeEnd(int sequence) implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onProbeEnd(this, now, out);
@@ -50,7 +74,7 @@ public sealed interface Timer {
     }
 
     /** The suspicion of that incarnation may be due; a confirmation may since have moved its deadline. */
-    record SuspicionTimeout(String node, long incarnation) implements Timer {
+    record SuspicionTimeout(String node, long incarnation) implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onSuspicionTimeout(this, now, out);
@@ -82,7 +106,7 @@ public sealed interface Timer {
     }
 
     /** Time to see whether guard streams are missing, or useless. */
-    record GuardTick() implements Timer {
+    record GuardTick() implements Check {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onGuardTick(now, out);
@@ -90,7 +114,7 @@ public sealed interface Timer {
     }
 
     /** Time for the periodic push/pull with a random member. */
-    record PushPullTick() implements Timer {
+    record PushPullTick() implements Chore {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onPushPullTick(now, out);
@@ -98,7 +122,7 @@ public sealed interface Timer {
     }
 
     /** Time to try a member that failed: partitions heal, machines come back. */
-    record ReconnectTick() implements Timer {
+    record ReconnectTick() implements Chore {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onReconnectTick(now, out);
@@ -106,7 +130,7 @@ public sealed interface Timer {
     }
 
     /** Time to forget members that have been gone long enough. */
-    record ReapTick() implements Timer {
+    record ReapTick() implements Chore {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onReapTick(now, out);
@@ -130,7 +154,7 @@ public sealed interface Timer {
     }
 
     /** A heartbeat interval is over: raise the counter, send some, judge the silent. */
-    record HeartbeatTick() implements Timer {
+    record HeartbeatTick() implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onHeartbeatTick(now, out);
@@ -147,6 +171,14 @@ public sealed interface Timer {
 
     /** Time to compare the shared state with another member. */
     record StateExchangeTick() implements Timer {
+        @Override
+        public void fire(Handler to, long now, Outbox out) {
+            to.onStateExchangeTick(now, out);
+        }
+    }
+
+    /** Takes the place of {@link StateExchangeTick} while there is nothing to compare. */
+    record StateRestTick() implements Check {
         @Override
         public void fire(Handler to, long now, Outbox out) {
             to.onStateExchangeTick(now, out);

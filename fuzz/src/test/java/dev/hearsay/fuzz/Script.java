@@ -46,7 +46,7 @@ final class Script {
     private static final List<Bytes> METAS = List.of(
             Bytes.EMPTY,
             // A tag, and behind it the announcement of all that we can do.
-            Bytes.of(HexFormat.of().parseHex("ff81a16ba176" + "485301011f")),
+            Bytes.of(HexFormat.of().parseHex("ff81a16ba176" + "485301013f")),
             Bytes.of(new byte[512]));
 
     private static final List<Versions> VERSIONS = List.of(

@@ -31,7 +31,10 @@ final class AddressWatch {
      * Between two looks, which cost less than a tenth of a millisecond each. A Serf agent gives a member up 5 s after its
      * address has gone, at the earliest; then it takes a minute to accept another one.
      */
-    private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
+
+    /** The JDK has no event for a changed address. The looks at least share a wake-up with the node's probes. */
+    private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final NodeSettings settings;
     private final InetAddress bound;
@@ -55,7 +58,7 @@ final class AddressWatch {
     /** Looks from time to time until the node stops, unless there is nothing that could change. */
     void begin() {
         if (!fixed() || listensOnOne()) {
-            lookLater();
+            driver.execute(this::lookLater);
         }
     }
 
@@ -100,7 +103,7 @@ final class AddressWatch {
     }
 
     private void lookLater() {
-        var unused = driver.schedule(
+        driver.scheduleWithSlack(
                 () -> {
                     try {
                         if (!driver.stopped()) {
@@ -110,7 +113,8 @@ final class AddressWatch {
                         log.debug("node '{}' is gone, and its threads too", settings.name);
                     }
                 },
-                PAUSE_NANOS);
+                PAUSE_NANOS,
+                SLACK_NANOS);
     }
 
     private void look() {

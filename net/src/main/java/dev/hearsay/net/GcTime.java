@@ -10,31 +10,21 @@ final class GcTime {
     /** Collectors that work beside the program report whole cycles under this name, and their pauses under another. */
     private static final String CONCURRENT = "Cycles";
 
-    /** The JVM is asked at most this often. */
-    private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(1);
-
     private final List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans().stream()
             .filter(collector -> !collector.getName().contains(CONCURRENT))
             .toList();
 
-    private volatile long polledAt = System.nanoTime() - POLL_NANOS;
-    private volatile long nanos;
+    /** So many collections have taken so long. */
+    record Total(long count, long nanos) {}
 
-    /** Since the JVM started, not more than a second ago. */
-    long nanos(long now) {
-        if (now - polledAt >= POLL_NANOS) {
-            poll(now);
-        }
-        return nanos;
-    }
-
-    /** Asks the JVM now: there was a pause, and somebody wants to know its cause. */
-    void poll(long now) {
-        polledAt = now;
+    /** Since the JVM started. */
+    Total total() {
+        long count = 0;
         long millis = 0;
         for (GarbageCollectorMXBean collector : collectors) {
             millis += Math.max(0, collector.getCollectionTime());
+            count += Math.max(0, collector.getCollectionCount());
         }
-        nanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        return new Total(count, TimeUnit.MILLISECONDS.toNanos(millis));
     }
 }

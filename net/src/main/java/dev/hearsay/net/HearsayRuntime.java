@@ -143,10 +143,10 @@ public final class HearsayRuntime implements AutoCloseable {
     }
 
     /** An event loop, and what its nodes share besides. */
-    record Lane(EventLoop loop, PushPullQueue pushPulls, LoopLag lag) {}
+    record Lane(EventLoop loop, PushPullQueue pushPulls, GcTime gc, PauseLog pauses) {}
 
     private static Lane lane(EventLoop loop, GcTime gc) {
-        return new Lane(loop, new PushPullQueue(), new LoopLag(loop, gc));
+        return new Lane(loop, new PushPullQueue(), gc, new PauseLog());
     }
 
     /** The lane for one more node, in turns. */

@@ -1,16 +1,17 @@
 package dev.hearsay.net;
 
-import dev.hearsay.core.Event;
 import dev.hearsay.core.Load;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Measures for one node how late it runs, and decides when to tell it: about once a second, and at once, before the next
- * input, when it is {@link #AT_ONCE_NANOS} late. What is late shows in two ways: by the node's own timers, and by the
- * {@link LoopLag} of its loop, which is asked at each input. Everything here belongs to the loop.
+ * input, when it is {@link #AT_ONCE_NANOS} late. Everything here belongs to the loop.
+ *
+ * <p>Lag is how late the node's {@link Alarm} is, so the part of a pause before the alarm is due goes unseen. That part is at
+ * most {@link #WATCH_NANOS} while silence could count against a member, and for a while after any lag. An idle node sleeps
+ * until its next timer, and learns of collections in between from the JVM.
  */
 final class LoadMeter {
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -18,65 +19,55 @@ final class LoadMeter {
     /** What is later than this may matter to the next decision. */
     static final long AT_ONCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    private static final Logger log = LoggerFactory.getLogger(LoadMeter.class);
+    /** The longest sleep of a node that watches for pauses. */
+    static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final String name;
-    private final LoopLag loop;
-    private long lookedAt = System.nanoTime();
-    private long reportedAt = lookedAt;
-    private long collected;
+    /** A machine that has paused tends to pause again: the node keeps watching for so long. */
+    static final long WARY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final Supplier<GcTime.Total> gc;
+    private GcTime.Total collected;
+    private long reportedAt;
+    private long waryUntil;
     private long worst;
 
-    LoadMeter(String name, LoopLag loop) {
-        this.name = name;
-        this.loop = loop;
-    }
-
-    /** The node starts. */
-    void start() {
-        loop.join();
-        lookedAt = System.nanoTime();
-        reportedAt = lookedAt;
-        collected = loop.gc().nanos(lookedAt);
-    }
-
-    /** The node has stopped. */
-    void stop() {
-        loop.leave();
+    LoadMeter(Supplier<GcTime.Total> gc, long now) {
+        this.gc = gc;
+        this.collected = gc.get();
+        this.reportedAt = now;
+        this.waryUntil = now;
     }
 
     /**
      * The measure to report before the next input; null if there is nothing to say yet.
      *
-     * @param late how much later than it was due that input comes, or for how long packets could not leave; 0 for neither
+     * @param lag how overdue the alarm is, or for how long packets could not leave; 0 for neither
      * @param unsentBytes what the kernel has not taken
      */
-    @Nullable Load measure(long late, long unsentBytes, long now) {
-        long lag = Math.max(late, loop.lagSince(lookedAt, now));
+    @Nullable Load measure(long lag, long unsentBytes, long now) {
         worst = Math.max(worst, lag);
-        lookedAt = now;
         if (lag < AT_ONCE_NANOS && now - reportedAt < REPORT_NANOS) {
             return null;
         }
-        if (lag >= AT_ONCE_NANOS) {
-            loop.gc().poll(now);
+        GcTime.Total total = gc.get();
+        long collecting = total.nanos() - collected.nanos();
+        // The longest collection took at least the mean.
+        long mean = collecting / Math.max(1, total.count() - collected.count());
+        Load load = new Load(Math.max(worst, mean), collecting, unsentBytes);
+        if (load.lagNanos() >= AT_ONCE_NANOS) {
+            waryUntil = now + WARY_NANOS;
         }
-        long total = loop.gc().nanos(now);
-        Load load = new Load(worst, total - collected, unsentBytes);
         collected = total;
         reportedAt = now;
         worst = 0;
         return load;
     }
 
-    /** The node says that it was away. */
-    void onPause(Event.LocalPause pause) {
-        if (loop.mayTell(lookedAt)) {
-            log.warn(
-                    "node '{}' was away for {} ms, {} ms of it collecting garbage: it accuses nobody of silence for now",
-                    name,
-                    TimeUnit.NANOSECONDS.toMillis(pause.nanos()),
-                    TimeUnit.NANOSECONDS.toMillis(pause.collectionNanos()));
-        }
+    /** How long the node may sleep, if it has those timers. */
+    long sleepNanos(TimerQueue timers, long now) {
+        long sleep = timers.sleepNanos(now);
+        // On a grid, so that the alarm need not move with each packet and all nodes of a loop wake up together.
+        long look = WATCH_NANOS - Math.floorMod(now, WATCH_NANOS);
+        return timers.judging() || now - waryUntil < 0 ? Math.min(sleep, look) : sleep;
     }
 }

@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs one node on one event loop: hands it its inputs, and is the outbox through which it acts.
  *
- * <p>A turn is what happens between two waits of the loop for this node: one timer, command or stream message, or a batch
+ * <p>A turn is what happens between two waits of the loop for this node: the timers that are due, a command or stream message, or a batch
  * of packets. Each input gets one reading of the clock. At the end of a turn the packets are flushed, the snapshot is
  * published, and then the events are handed on: whoever hears of an event finds it in the snapshot. While members keep
  * changing, the last two steps wait for a moment ({@link #PACE_NANOS}), and are done once for many turns.
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>If the node throws, it is broken: it alone is stopped. Everything here belongs to the loop, except {@link #snapshot}
  * and {@link #execute}.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // Timers are never cancelled; a stopped node ignores them.
+@SuppressWarnings("FutureReturnValueIgnored") // A stopped node ignores what is still scheduled.
 final class NodeDriver implements NodeLoop, Outbox {
     /**
      * Between two snapshots pass this many nanoseconds per member, because a snapshot costs time per member: with ten
@@ -78,6 +78,9 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final StreamServer server;
     private final PendingJoins joins = new PendingJoins();
     private final LoadMeter meter;
+    private final PauseLog pauses;
+    private final TimerQueue timers;
+    private final Alarm alarm;
 
     /** Asked for each packet and each stream: a change holds from the next one on. */
     private volatile WireConfig wire;
@@ -113,7 +116,10 @@ final class NodeDriver implements NodeLoop, Outbox {
                 new AnnouncedPeers(),
                 new AdmissionPolicy(settings, traffic),
                 ApplicationState.above(settings));
-        this.meter = new LoadMeter(name, resources.lane().lag());
+        this.meter = new LoadMeter(resources.lane().gc()::total, System.nanoTime());
+        this.pauses = resources.lane().pauses();
+        this.timers = new TimerQueue(node::isStale);
+        this.alarm = new Alarm(loop, this::onAlarm);
         ChannelContext channels =
                 new ChannelContext(this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(name));
         this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
@@ -127,7 +133,6 @@ final class NodeDriver implements NodeLoop, Outbox {
     void start(Input begin) {
         packets.start(loop).addListener(this::registered);
         server.start(loop).addListener(this::registered);
-        meter.start();
         input(begin);
         events.clear();
         endTurn();
@@ -195,32 +200,24 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public void turn(Input input) {
-        turn(input, 0);
-    }
-
-    private void turn(Input input, long late) {
         if (inTurn) {
             // A channel that failed at once, inside a call to the outbox: the node must not be entered twice.
-            loop.execute(() -> turn(input, late));
+            loop.execute(() -> turn(input));
             return;
         }
-        input(input, late);
+        input(input);
         endTurn();
     }
 
     /** Gives the node one input of several; {@link #endTurn} follows. */
     void input(Input input) {
-        input(input, 0);
-    }
-
-    private void input(Input input, long late) {
         if (stopped) {
             return;
         }
         inTurn = true;
         try {
             long now = System.nanoTime();
-            Load load = meter.measure(Math.max(late, packets.stuckFor(now)), packets.unsentBytes(), now);
+            Load load = meter.measure(Math.max(alarm.overdue(now), packets.stuckFor(now)), packets.unsentBytes(), now);
             if (load != null) {
                 node.state().onClock(System.currentTimeMillis(), now);
                 node.onLoad(load, now, this);
@@ -241,6 +238,7 @@ final class NodeDriver implements NodeLoop, Outbox {
             return;
         }
         packets.flush();
+        setAlarm();
         host.onTurnEnd();
         long wait = publishedAt + table.size() * PACE_NANOS - System.nanoTime();
         if (wait <= 0) {
@@ -308,7 +306,7 @@ final class NodeDriver implements NodeLoop, Outbox {
             return;
         }
         stopped = true;
-        meter.stop();
+        alarm.cancel();
         client.close();
         PromiseCombiner closing = new PromiseCombiner(loop);
         closing.add(packets.close());
@@ -353,12 +351,28 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public void schedule(long delayNanos, Timer timer) {
-        long due = System.nanoTime() + delayNanos;
-        loop.schedule(() -> fire(timer, due), delayNanos, TimeUnit.NANOSECONDS);
+        timers.add(
+                timer, delayNanos, System.nanoTime(), () -> input((node, now, out) -> node.onTimer(timer, now, out)));
     }
 
-    private void fire(Timer timer, long due) {
-        turn((node, now, out) -> node.onTimer(timer, now, out), Math.max(0, System.nanoTime() - due));
+    /** Runs the action at the node's first wake-up after the delay, at most the slack later; never once it has stopped. */
+    void scheduleWithSlack(Runnable action, long delayNanos, long slackNanos) {
+        timers.add(System.nanoTime() + delayNanos, slackNanos, action);
+        setAlarm();
+    }
+
+    private void setAlarm() {
+        if (!stopped) {
+            long now = System.nanoTime();
+            alarm.set(meter.sleepNanos(timers, now), now);
+        }
+    }
+
+    private void onAlarm() {
+        timers.runDue(System.nanoTime());
+        // The lag is measured even if no timer is due.
+        input((node, now, out) -> {});
+        endTurn();
     }
 
     @Override
@@ -372,7 +386,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public void emit(Event event) {
         if (event instanceof Event.LocalPause pause) {
-            meter.onPause(pause);
+            pauses.tell(name, pause, System.nanoTime());
         }
         if (!host.onState(event)) {
             events.add(event);

@@ -17,7 +17,8 @@ class LoadTest {
             Cluster node = nodes.start(Nodes.builder("stalled").runtime(runtime));
             HearsayRuntime.Lane lane = runtime.nextLane();
             for (HearsayRuntime.Lane each : List.of(lane, runtime.nextLane())) {
-                stall(each, 300);
+                // An idle node sleeps for up to a period, and cannot see that part of a pause.
+                stall(each, 200 + TimeUnit.NANOSECONDS.toMillis(Nodes.FAST.protocolPeriodNanos()));
             }
             Await.until(
                     () -> "a pause of 200 ms or more, of " + node.stats(),

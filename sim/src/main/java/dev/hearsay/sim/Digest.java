@@ -75,7 +75,7 @@ final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Ha
 
     @Override
     public void onAck(Address from, Message.Ack ack, long now, Outbox out) {
-        see(2, ack.sequence(), ack.coordinate() == null ? 0 : ack.coordinate().hashCode());
+        see(2, ack.sequence(), (ack.coordinate() == null ? 0 : ack.coordinate().hashCode()) + ack.stateSum());
     }
 
     @Override

@@ -74,9 +74,9 @@ class CorruptionTest {
         assertEquals(1, ratio, 0.05, () -> corrupted + " with corruption, " + lost + " with loss");
     }
 
-    /** Pings and acks have no checksum, and of their bits many mean little: a coordinate, or where nobody looks. */
+    /** Pings and acks have no checksum, and of their bits some mean little: a coordinate, or where nobody looks. */
     @Test
-    void what_was_corrupted_and_can_be_read_spares_probes_about_every_second_time() {
+    void what_was_corrupted_and_can_be_read_spares_probes_about_every_fourth_time() {
         AtomicLong lost = new AtomicLong();
         AtomicLong corrupted = new AtomicLong();
         Seeds.each(20, seed -> {
@@ -84,7 +84,7 @@ class CorruptionTest {
             corrupted.addAndGet(askedOthers(twenty(seed, Network.lan().withCorruption(SHARE))));
         });
         double ratio = (double) corrupted.get() / lost.get();
-        assertEquals(0.5, ratio, 0.1, () -> corrupted + " with corruption, " + lost + " with loss");
+        assertEquals(0.75, ratio, 0.1, () -> corrupted + " with corruption, " + lost + " with loss");
     }
 
     /** How often nodes asked others to ping for them, as they do when they miss an answer. */

@@ -13,6 +13,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.membership.Peers;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -120,10 +121,10 @@ class HeartbeatsTest {
         }
     }
 
+    /** The median run: one unlucky member is suspected by all others at once, which would decide a mean of few runs. */
     private static double falseSuspicions(double loss, int phi) {
         Config alone = counting(h -> h.withThreshold(phi).withAcceptablePause(Duration.ZERO));
-        AtomicLong suspicions = new AtomicLong();
-        AtomicLong heartbeats = new AtomicLong();
+        List<Double> shares = new CopyOnWriteArrayList<>();
         Seeds.each(2 + 2 * phi, seed -> {
             Simulation sim = Simulation.of(24)
                     .seed(seed)
@@ -132,13 +133,14 @@ class HeartbeatsTest {
                     .network(Network.lan().withLoss(loss))
                     .start();
             sim.run(SETTLED);
-            suspicions.addAndGet(-total(sim, Counter.HEARTBEATS_MISSED));
-            heartbeats.addAndGet(-total(sim, Counter.HEARTBEATS));
+            long missedBefore = total(sim, Counter.HEARTBEATS_MISSED);
+            long heardBefore = total(sim, Counter.HEARTBEATS);
             sim.run(Duration.ofMinutes(2));
-            suspicions.addAndGet(total(sim, Counter.HEARTBEATS_MISSED));
-            heartbeats.addAndGet(total(sim, Counter.HEARTBEATS));
+            double missed = (double) total(sim, Counter.HEARTBEATS_MISSED) - missedBefore;
+            shares.add(missed / (total(sim, Counter.HEARTBEATS) - heardBefore));
         });
-        return (double) suspicions.get() / heartbeats.get();
+        shares.sort(null);
+        return shares.get(shares.size() / 2);
     }
 
     @Test

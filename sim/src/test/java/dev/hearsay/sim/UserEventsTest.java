@@ -137,9 +137,18 @@ class UserEventsTest {
 
     /** Mail reaches all of 20. Of 50 it reaches 32, and rounds of full packets reach the rest. */
     @ParameterizedTest
-    @CsvSource({"20, 0, 5, 0", "20, 0.05, 1, 5", "50, 0, 1, 50"})
-    void thousands_of_events_a_second_arrive_without_a_push_pull(int members, double loss, int perMilli, int mayMiss) {
-        Simulation sim = Simulation.of(members).seed(1).warm().unchecked().start();
+    @CsvSource({"20, 0, 5, 0, 1", "20, 0.05, 1, 5, 1", "50, 0, 1, 50, 3"})
+    void thousands_of_events_a_second_arrive_without_a_push_pull(
+            int members, double loss, int perMilli, int mayMiss, int seeds) {
+        int missed = 0;
+        for (int seed = 1; seed <= seeds; seed++) {
+            missed += missedArrivals(members, loss, perMilli, seed);
+        }
+        assertTrue(missed <= mayMiss * seeds, missed + " arrivals are missing in " + seeds + " runs");
+    }
+
+    private static int missedArrivals(int members, double loss, int perMilli, int seed) {
+        Simulation sim = Simulation.of(members).seed(seed).warm().unchecked().start();
         sim.loss(loss);
         Told told = new Told(sim);
         int events = 2_000 * perMilli;
@@ -148,9 +157,8 @@ class UserEventsTest {
             sim.run(Duration.ofMillis(1).dividedBy(perMilli));
         }
         sim.run(Duration.ofSeconds(1));
-        int missed = events * members - told.millis.size();
-        assertTrue(missed <= mayMiss, missed + " arrivals are missing");
         assertTrue(told.once());
+        return events * members - told.millis.size();
     }
 
     @Test

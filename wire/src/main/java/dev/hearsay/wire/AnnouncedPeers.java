@@ -24,6 +24,7 @@ public final class AnnouncedPeers implements Peers {
             case DIFFERENCES -> Capability.DIFFERENCES;
             case STATE -> Capability.STATE;
             case HEARTBEATS -> Capability.HEARTBEATS;
+            case COMPACT_ACKS -> Capability.COMPACT_ACKS;
         };
     }
 }

@@ -28,9 +28,12 @@ public enum Capability {
     STATE("state"),
 
     /** See {@link Peers.Ability#HEARTBEATS}. Only a node that judges by heartbeats announces it. */
-    HEARTBEATS("heartbeats");
+    HEARTBEATS("heartbeats"),
+    /** See {@link Peers.Ability#COMPACT_ACKS}. */
+    COMPACT_ACKS("compact-acks");
 
-    private static final Set<Capability> OURS = Collections.unmodifiableSet(EnumSet.range(EXTENSION_FRAMES, STATE));
+    private static final Set<Capability> OURS =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS)));
 
     private static final Set<Capability> WITH_HEARTBEATS = Collections.unmodifiableSet(with(OURS, HEARTBEATS));
 

@@ -80,7 +80,9 @@ public final class MemberlistSizes implements Sizes {
         if (message instanceof Message.Ping ping) {
             return ping(ping);
         } else if (message instanceof Message.Ack ack) {
-            return ACK + sequence(ack.sequence()) + coordinate(ack.coordinate());
+            return ACK
+                    + sequence(ack.sequence())
+                    + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
         } else if (message instanceof Message.Compound compound) {
             int total = perCompound();
             for (Message part : compound.parts()) {

@@ -44,7 +44,7 @@ final class MessageCodec {
         } else if (message instanceof Message.IndirectPing request) {
             indirectPing(request, out);
         } else if (message instanceof Message.Ack ack) {
-            ack(ack.sequence(), ack.coordinate(), out);
+            ack(ack, out);
         } else if (message instanceof Message.Nack nack) {
             out.octet(Kind.NACK);
             out.map(1);
@@ -85,13 +85,17 @@ final class MessageCodec {
         fields.read(ACK_FIELDS);
         int length = fields.length(Field.PAYLOAD, Integer.MAX_VALUE);
         int start = fields.start(Field.PAYLOAD);
+        int sequence = readSequence();
         Coordinate coordinate = null;
         try {
+            if (length > 0 && in.source()[start] == CompactAckCodec.MARK) {
+                return CompactAckCodec.read(sequence, in.source(), start, start + length);
+            }
             coordinate = length == 0 ? null : coordinates.read(in.source(), start, start + length);
         } catch (WireException e) {
             drops.count(DropReason.BAD_RECORD);
         }
-        return new Message.Ack(readSequence(), coordinate);
+        return new Message.Ack(sequence, coordinate);
     }
 
     private Message readNack() throws WireException {
@@ -188,17 +192,21 @@ final class MessageCodec {
         out.ip(request.targetAddress());
     }
 
-    static void ack(int sequence, @Nullable Coordinate coordinate, RawWriter out) {
+    static void ack(Message.Ack ack, RawWriter out) {
+        Coordinate coordinate = ack.coordinate();
         out.octet(Kind.ACK);
         out.map(2);
         out.key(Field.PAYLOAD);
-        if (coordinate == null) {
+        if (ack.compact()) {
+            out.raw(CompactAckCodec.size(ack));
+            CompactAckCodec.write(ack, out);
+        } else if (coordinate == null) {
             out.nil();
         } else {
             out.raw(CoordinateCodec.size(coordinate));
             CoordinateCodec.write(coordinate, out);
         }
-        sequence(sequence, out);
+        sequence(ack.sequence(), out);
     }
 
     private static void accusation(int kind, Message.News news, String accuser, RawWriter out) {

@@ -125,7 +125,7 @@ public final class StreamCodec {
         } else if (message instanceof StreamMessage.StreamPing ping) {
             MessageCodec.ping(ping.ping(), out);
         } else if (message instanceof StreamMessage.StreamAck ack) {
-            MessageCodec.ack(ack.sequence(), null, out);
+            MessageCodec.ack(new Message.Ack(ack.sequence(), null), out);
         } else if (message instanceof StreamMessage.StreamUser user) {
             user(user, out);
         } else if (message instanceof StreamMessage.StateExchange state) {

@@ -20,7 +20,7 @@ import java.util.List;
  * @param figures counters, at most {@link #FIGURES_NANOS} older than the members
  */
 public record PublishedView(Member self, long version, List<Member> members, int live, Figures figures) {
-    /** Counters are published at most this often; a node with nothing else to do has a turn per gossip interval. */
+    /** Counters are published at most this often; a node with nothing else to do has a turn per protocol period. */
     public static final long FIGURES_NANOS = 100_000_000;
 
     /** All members of a table. Unmodifiable. */

@@ -162,7 +162,7 @@ public final class FailureDetector implements Suspicions.Prober {
         Member target = probe.target();
         int slowness = health.score() + 1;
         probe.begin(now, config.protocolPeriodNanos() * slowness, roundTrips.timeout(target) * slowness);
-        Message.Ping ping = pingOf(probe);
+        Message.Ping ping = responder.payloads().shorten(pingOf(probe), target);
         if (config.buddySystem() && target.claimed() == MemberState.SUSPECT) {
             // Whoever is accused must hear of it first (Lifeguard's buddy system, section IV-C).
             Message.Suspect accusation = new Message.Suspect(
@@ -271,6 +271,11 @@ public final class FailureDetector implements Suspicions.Prober {
         }
         probe.nack();
         concludeIfExhausted(probe, now, out);
+    }
+
+    /** Whether the probe with that number is in flight. */
+    public boolean awaits(int sequence) {
+        return probes.find(sequence) != null;
     }
 
     /** Whether a stream with that number was opened here. */

@@ -8,7 +8,6 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
-import dev.hearsay.core.coordinate.Coordinates;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
@@ -29,7 +28,7 @@ public final class PingResponder {
     private final Membership membership;
     private final Gossip gossip;
     private final AnswerBudget answers;
-    private final Coordinates coordinates;
+    private final ProbePayloads payloads;
     private final Counters counters;
     private final RoundTrips roundTrips;
 
@@ -52,13 +51,13 @@ public final class PingResponder {
             Membership membership,
             Gossip gossip,
             AnswerBudget answers,
-            Coordinates coordinates,
+            ProbePayloads payloads,
             int lastPing) {
         this.node = node;
         this.membership = membership;
         this.gossip = gossip;
         this.answers = answers;
-        this.coordinates = coordinates;
+        this.payloads = payloads;
         this.counters = node.counters();
         this.lastPing = lastPing;
         this.roundTrips = new RoundTrips(node.config());
@@ -75,11 +74,11 @@ public final class PingResponder {
         counters.add(
                 Counter.PINGS_RECEIVED, ping.source().equals(membership.self().name()) ? 0 : 1);
         Address pinger = orElse(ping.sourceAddress(), from);
-        Message.Ack ack = new Message.Ack(ping.sequence(), coordinates.own());
+        Message.Ack ack = payloads.ack(ping);
         int bytes = gossip.bytes(ack);
         if (bytes <= answers.left()) {
             answer(pinger, ack, answers.left(), out);
-        } else if (answers.whole() && isMember(ping.source(), pinger)) {
+        } else if (answers.whole() && (ack.compact() || isMember(ping.source(), pinger))) {
             answer(pinger, ack, bytes, out);
         } else {
             answer(pinger, new Message.Ack(ping.sequence(), null), answers.left(), out);
@@ -158,6 +157,11 @@ public final class PingResponder {
         }
         answers.spend(sent);
         return true;
+    }
+
+    /** What pings and acks carry. */
+    ProbePayloads payloads() {
+        return payloads;
     }
 
     /** How long members take to answer, for whoever pings them. */

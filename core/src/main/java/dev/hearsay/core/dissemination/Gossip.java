@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Fills packets with hot updates: beside every packet that is sent anyway, and in packets of their own to a few random
- * members each gossip interval (memberlist {@code gossip}). While there is no news, nothing is sent.
+ * members each gossip interval (memberlist {@code gossip}). While there is no news, no timer runs.
  */
 public final class Gossip {
     /** To so many members at most one piece of mail goes. */
@@ -27,6 +27,11 @@ public final class Gossip {
     private final Sizes sizes;
     private final Prng random;
     private final String self;
+
+    /** Whether a tick is scheduled. */
+    private boolean ticking;
+
+    private long tickedAt;
 
     /** Makes the gossip of the node with that name. */
     public Gossip(
@@ -41,13 +46,40 @@ public final class Gossip {
 
     /** Begins the rounds, at a random phase so that members do not march in step. */
     public void start(Outbox out) {
+        ticking = true;
         out.schedule(random.delayBelow(config.gossipIntervalNanos()), new Timer.GossipTick());
     }
 
-    /** One round, and the timer for the next. */
+    /** One round, and the timer for the next if there was something to tell. */
     public void onTick(long now, Outbox out) {
-        out.schedule(config.gossipIntervalNanos(), new Timer.GossipTick());
+        ticking = false;
+        tickedAt = now;
+        tickIfNews(now, out);
         round(now, out);
+    }
+
+    /** Makes sure of a next tick if there is news and somebody to tell. */
+    public void tickIfNews(long now, Outbox out) {
+        if (!ticking && dissemination.size() > 0 && anybodyToTell(now)) {
+            tickAgain(now, out);
+        }
+    }
+
+    /** Makes sure of a next tick. It keeps the phase, so that members who hear the same news do not march in step. */
+    public void tickAgain(long now, Outbox out) {
+        if (!ticking) {
+            ticking = true;
+            long interval = config.gossipIntervalNanos();
+            out.schedule(interval - (now - tickedAt) % interval, new Timer.GossipTick());
+        }
+    }
+
+    private boolean anybodyToTell(long now) {
+        boolean found = table.live() > 1;
+        for (int i = 0; !found && i < table.size(); i++) {
+            found = worthTelling(table.at(i), now);
+        }
+        return found;
     }
 
     /** Sends hot updates to fan-out random members, each packet filled anew; nothing if there is no news. */
@@ -83,7 +115,7 @@ public final class Gossip {
      *
      * @return to how many members it went
      */
-    int mail(Message message, Outbox out) {
+    public int mail(Message message, Outbox out) {
         List<Member> members =
                 Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self));
         for (Member member : members) {

@@ -20,7 +20,9 @@ public interface Peers {
         /** It takes part in shared state: {@link dev.hearsay.core.Message.State}. */
         STATE,
         /** It sends and takes heartbeats: {@link dev.hearsay.core.Message.Heartbeats}. */
-        HEARTBEATS
+        HEARTBEATS,
+        /** It sends and reads {@linkplain dev.hearsay.core.Message.Ack#compact compact acks}. */
+        COMPACT_ACKS
     }
 
     /** Whether the member has announced that it can do that. */

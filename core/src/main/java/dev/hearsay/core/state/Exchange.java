@@ -9,6 +9,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.state.StateConfig.Mode;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -17,7 +18,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the state with that of another member, each interval, and fetches what is missing (anti-entropy: Demers et al. 1987). Two sums
+ * Compares the state with that of another member, at the {@link ExchangePace}, and fetches what is missing (anti-entropy: Demers et al. 1987). Two sums
  * tell that both have the same. If not, the other side sends {@link Sketch cells}: few at first, and as many more as it takes, so that the
  * cost grows with the difference only. What a node has not got, it fetches; in push-pull it also sends what the other has not got.
  */
@@ -100,6 +101,7 @@ final class Exchange {
     private final Counters counters;
     private final HybridClock clock;
     private final Prng random;
+    private final ExchangePace pace;
     private @Nullable OpenExchange open;
     private int lastNumber;
 
@@ -111,7 +113,7 @@ final class Exchange {
             Partners partners,
             Sending sending,
             TombstoneCollector tombstones,
-            Prng random) {
+            NodeContext node) {
         this.config = context.config();
         this.table = context.table();
         this.clock = context.clock();
@@ -122,16 +124,23 @@ final class Exchange {
         this.partners = partners;
         this.sending = sending;
         this.tombstones = tombstones;
-        this.random = random;
+        this.random = node.random();
+        this.pace = new ExchangePace(context, tombstones, node.config().protocolPeriodNanos());
     }
 
-    void start(Outbox out) {
+    void start(long now, Outbox out) {
+        pace.start(now);
         out.schedule(random.delayBelow(config.exchangeNanos()), new Timer.StateExchangeTick());
     }
 
-    /** Begins an exchange, unless one is under way. The pauses vary by a fifth, so that members do not march in step. */
+    /** Begins an exchange, unless one is under way or none is needed. The pauses vary by a fifth, so that members do not march in step. */
     void onTick(long now, Outbox out) {
         long fifth = config.exchangeNanos() / 5;
+        if (open == null && (partners.count(1) == 0 || pace.rests(now))) {
+            out.schedule(config.exchangeNanos() - fifth / 2, new Timer.StateRestTick());
+            tombstones.advance(now, out);
+            return;
+        }
         out.schedule(config.exchangeNanos() - fifth / 2 + random.delayBelow(fifth), new Timer.StateExchangeTick());
         tombstones.advance(now, out);
         OpenExchange running = open;
@@ -152,6 +161,13 @@ final class Exchange {
         }
     }
 
+    /** The ack of that member had that sum. */
+    void onHint(Member from, long sum, long now, Outbox out) {
+        if (pace.onHint(sum, now) && open == null) {
+            begin(from, now, out);
+        }
+    }
+
     /** Whoever waits for a packet does not wait long: it may be lost. */
     private long patience(OpenExchange running) {
         return running.stream == 0 ? config.exchangeNanos() / 2 : PATIENCE_NANOS;
@@ -160,6 +176,7 @@ final class Exchange {
     private OpenExchange begin(Member with, long now, Outbox out) {
         OpenExchange begun = new OpenExchange(++lastNumber, with, clock.time(now), now, merging.refusals());
         open = begun;
+        pace.onBegin(now);
         counters.count(Counter.STATE_EXCHANGES);
         sending.packet(with.address(), summary(begun.number, false, now), out);
         return begun;
@@ -178,6 +195,7 @@ final class Exchange {
 
     /** Another member has so much. */
     void onSummary(Member from, StateFrame.Summary summary, long now, Outbox out) {
+        pace.onSummary(summary);
         if (summary.answer()) {
             onEqual(from, summary, now, out);
             return;
@@ -238,6 +256,7 @@ final class Exchange {
             return;
         }
         counters.count(Counter.STATE_EXCHANGES_EQUAL);
+        pace.onEqual();
         open = null;
         tombstones.hearClock(from.name(), answer.settled(), now);
         tombstones.equal(running.stamp, now);

@@ -62,8 +62,7 @@ public final class SharedState {
         tombstones = new TombstoneCollector(context, merging, partners, unreplicated, clocks);
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading);
         deferred = new DeferredEntries(context, future, unreplicated, this::receive);
-        exchange =
-                new Exchange(context, merging, this::receive, spreading, partners, sending, tombstones, node.random());
+        exchange = new Exchange(context, merging, this::receive, spreading, partners, sending, tombstones, node);
         ownFacts = new OwnFacts(self, context);
     }
 
@@ -77,7 +76,7 @@ public final class SharedState {
         if (!config.enabled()) {
             return;
         }
-        exchange.start(out);
+        exchange.start(now, out);
         for (Entry fact : List.copyOf(Views.collection(table.entries(), StateKind.FACT, self))) {
             put(ownFacts.answer(fact, new DeltaMutator(context, now)), now, out);
         }
@@ -225,6 +224,14 @@ public final class SharedState {
             exchange.onMoreCells(member, more, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
+        }
+    }
+
+    /** The answer to a probe came from there, with the {@link #sum} of its sender. */
+    public void onHint(Address from, long sum, long now, Outbox out) {
+        Member member = config.enabled() ? partners.at(from) : null;
+        if (member != null) {
+            exchange.onHint(member, sum, now, out);
         }
     }
 

@@ -15,8 +15,8 @@ import java.time.Duration;
  *     only in an exchange
  * @param roundNanos from the second round on, how long after the one before; default 10 ms. The first comes after {@link
  *     dev.hearsay.core.Config#forwardDelayNanos()}
- * @param exchangeNanos how often a member compares its state with another, default 1 s. In sync that costs about 100 bytes; whoever has
- *     missed an entry waits for it half as long on average, as both sides ask
+ * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100 bytes.
+ *     Members whose acks show that they are in sync compare more rarely
  * @param bytesPerSecond how many bytes of entries this node sends at most, all together; default 8 MiB
  * @param peerBytesPerSecond how many bytes of entries one member gets at most when it asks; default 4 MiB
  * @param maxEntries how many entries there may be, tombstones included; default 1,000,000

@@ -15,11 +15,13 @@ import java.util.List;
 final class TombstoneCollector {
     private static final long NEVER = Long.MIN_VALUE;
     private static final int MISSED_EXCHANGES = 5;
+    private static final int LEAST_EXCHANGES_PER_GRACE = 32;
     private static final long MOST_PATIENCE_NANOS = 60_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final StateConfig config;
     private final HybridClock clock;
+    private final StateTable table;
     private final Merging merging;
     private final Partners partners;
     private final UnreplicatedWrites unreplicated;
@@ -60,6 +62,7 @@ final class TombstoneCollector {
             OtherClocks clocks) {
         this.config = context.config();
         this.clock = context.clock();
+        this.table = context.table();
         this.counters = context.counters();
         this.merging = merging;
         this.partners = partners;
@@ -69,6 +72,20 @@ final class TombstoneCollector {
                 MISSED_EXCHANGES * config.exchangeNanos(), Math.min(config.graceNanos() / 2, MOST_PATIENCE_NANOS));
         this.absences = new AbsentMembers(config.graceNanos());
         this.theirs = new RecentMinimum(config.graceNanos());
+    }
+
+    /** The longest pause between exchanges that keeps this node in step, with time to repeat lost ones. */
+    long longestPause() {
+        return Math.min(patience / 2, config.graceNanos() / LEAST_EXCHANGES_PER_GRACE);
+    }
+
+    /**
+     * Whether exchanges must not pause although sums agree: writes are unconfirmed, the clock is in doubt, or others have
+     * to hear that deletions are kept for an absent member.
+     */
+    boolean needsExchanges(long now) {
+        boolean keepsForAbsent = table.size() > table.live() && lost < now - config.graceNanos();
+        return keepsForAbsent || unreplicated.size() > 0 || !clocks.agree(now);
     }
 
     /** What others are told. */

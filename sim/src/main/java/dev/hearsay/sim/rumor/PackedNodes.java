@@ -72,6 +72,8 @@ final class PackedNodes implements Nodes {
         }
         boolean told = unpack(node);
         spreading.gossip().onTick(now, out);
+        // The packed state has no phase, so the ticks go on without news.
+        spreading.gossip().tickAgain(now, out);
         spreading.forwarding().afterInput(now, out);
         return pack(node, told);
     }

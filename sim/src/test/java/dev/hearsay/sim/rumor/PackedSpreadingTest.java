@@ -133,6 +133,7 @@ class PackedSpreadingTest {
             forwarding.mail(RUMOR, now, out);
         } else if (what == 1) {
             gossip.onTick(now, out);
+            gossip.tickAgain(now, out);
         } else {
             forwarding.onTimer(new Timer.Forward(out.numbers[out.node]), now, out);
         }

@@ -58,6 +58,7 @@ final class PlainNodes implements Nodes {
         Node its = nodes[node];
         int before = its.dissemination.size();
         its.gossip.onTick(now, out);
+        its.gossip.tickAgain(now, out);
         its.forwarding.afterInput(now, out);
         return its.dissemination.size() - before;
     }

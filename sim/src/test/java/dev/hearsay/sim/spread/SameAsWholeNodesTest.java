@@ -8,6 +8,7 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.Delegate;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.core.state.StateFrame;
@@ -143,6 +144,8 @@ class SameAsWholeNodesTest {
                 .seed(seed)
                 .config(Config.lan().toBuilder().forwardDelay(ROUND).guards(0).build())
                 .delegates(node -> new Sharing(state(mode)))
+                // The model has no probes, so no hints in acks let its exchanges pause.
+                .peers((member, ability) -> ability != Peers.Ability.COMPACT_ACKS)
                 .network(NETWORK)
                 .warm()
                 .unchecked()

@@ -1,0 +1,95 @@
+package dev.hearsay.core.state;
+
+/**
+ * Decides when an {@link Exchange} can be left out. Acks carry the sum of their sender's state as a hint. While hints keep
+ * coming and agree, each exchange that finds no difference doubles the pause before the next. Exchanges go on all the same,
+ * because they carry the clocks and horizons by which deletions are forgotten. Only a node that has never heard of any state
+ * ends them.
+ */
+final class ExchangePace {
+    private final StateTable table;
+    private final TombstoneCollector tombstones;
+    private final long interval;
+
+    /** Otherwise writes spread by exchanges alone, and every pause would delay them. */
+    private final boolean pushes;
+
+    /** How long an equal hint counts. */
+    private final long hintNanos;
+
+    private long hintedUntil;
+    private long begunAt;
+
+    /** From the beginning of the last exchange to the next; 0 while there is a reason to compare. */
+    private long pause;
+
+    /** Whether the last exchange found no difference. */
+    private boolean equal;
+
+    private long comparedSum;
+
+    /** Whether there is shared state in this pool, or may have been. */
+    private boolean used;
+
+    /** The pace of a node that gets about one ack each protocol period. */
+    ExchangePace(StateContext context, TombstoneCollector tombstones, long periodNanos) {
+        this.table = context.table();
+        this.tombstones = tombstones;
+        this.interval = context.config().exchangeNanos();
+        this.hintNanos = 2 * Math.max(interval, periodNanos);
+        StateConfig.Mode mode = context.config().mode();
+        this.pushes = mode == StateConfig.Mode.PUSH || mode == StateConfig.Mode.PUSH_THEN_PULL;
+    }
+
+    void start(long now) {
+        hintedUntil = now;
+        begunAt = now;
+    }
+
+    /** Whether no exchange is needed at this moment. */
+    boolean rests(long now) {
+        used |= table.size() > 0;
+        if (now - hintedUntil >= 0) {
+            return false;
+        }
+        if (table.sum() != comparedSum || tombstones.needsExchanges(now)) {
+            pause = 0;
+        }
+        return equal && pause > interval && (!used || now - begunAt < pause);
+    }
+
+    /** An ack has that sum. Returns whether to compare with its sender at once, which is only to end a pause. */
+    boolean onHint(long sum, long now) {
+        if (sum == table.sum()) {
+            hintedUntil = now + hintNanos;
+            return false;
+        }
+        boolean paused = pause > interval && now - begunAt >= interval;
+        pause = 0;
+        return paused;
+    }
+
+    /** A member begins an exchange or answers one. */
+    void onSummary(StateFrame.Summary summary) {
+        // An empty state with a horizon may be what deletions have left. That horizon has to be handed on.
+        used |= summary.settled().horizon() > 0;
+        if (summary.sum() != table.sum()) {
+            pause = 0;
+        }
+    }
+
+    /** This node begins an exchange. */
+    void onBegin(long now) {
+        begunAt = now;
+        comparedSum = table.sum();
+        equal = false;
+    }
+
+    /** That exchange has found no difference. */
+    void onEqual() {
+        equal = true;
+        if (pushes) {
+            pause = Math.min(Math.max(interval, 2 * pause), tombstones.longestPause());
+        }
+    }
+}

@@ -1,0 +1,46 @@
+package dev.hearsay.net;
+
+import io.netty.channel.EventLoop;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The one wake-up that a node has scheduled on its loop. How late it comes is the loop's lag. Belongs to the loop. */
+final class Alarm {
+    private final EventLoop loop;
+    private final Runnable ring;
+    private @Nullable Future<?> scheduled;
+    private long due;
+    private boolean started;
+
+    Alarm(EventLoop loop, Runnable action) {
+        this.loop = loop;
+        this.ring = () -> {
+            scheduled = null;
+            action.run();
+        };
+    }
+
+    /** Moves the alarm, into the past if a timer is overdue. One that is due already stays, so that a stream of packets cannot put it off. */
+    void set(long delayNanos, long now) {
+        long next = now + delayNanos;
+        if (scheduled == null || (next != due && due - now > 0)) {
+            cancel();
+            due = next;
+            started = true;
+            scheduled = loop.schedule(ring, delayNanos, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** By how many nanoseconds the time last set has passed; 0 if it has not. */
+    long overdue(long now) {
+        return started ? Math.max(0, now - due) : 0;
+    }
+
+    void cancel() {
+        if (scheduled != null) {
+            scheduled.cancel(false);
+            scheduled = null;
+        }
+    }
+}

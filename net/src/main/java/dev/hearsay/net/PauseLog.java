@@ -1,0 +1,25 @@
+package dev.hearsay.net;
+
+import dev.hearsay.core.Event;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Logs the pauses of one loop: at most a line each second, however many nodes notice them. Belongs to the loop. */
+final class PauseLog {
+    private static final long TELL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Logger log = LoggerFactory.getLogger(LoadMeter.class);
+
+    private long toldAt = System.nanoTime() - TELL_NANOS;
+
+    void tell(String node, Event.LocalPause pause, long now) {
+        if (now - toldAt >= TELL_NANOS) {
+            toldAt = now;
+            log.warn(
+                    "node '{}' was away for {} ms, {} ms of it collecting garbage: it accuses nobody of silence for now",
+                    node,
+                    TimeUnit.NANOSECONDS.toMillis(pause.nanos()),
+                    TimeUnit.NANOSECONDS.toMillis(pause.collectionNanos()));
+        }
+    }
+}
