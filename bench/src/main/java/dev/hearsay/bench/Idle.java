@@ -2,120 +2,72 @@ package dev.hearsay.bench;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What a member costs while nothing happens: clusters of several sizes in one JVM over loopback sockets, one after the
- * other, LAN preset; and twenty real Serf agents, each a process, where they are installed.
- *
- * <p>The machine must be idle. Bytes are those of the loopback interface, with all headers, so that both kinds are measured
- * alike; for our own nodes also the UDP payload that they count themselves.
+ * What a member costs while nothing happens: one agent, then pools in one JVM over loopback sockets, LAN preset. Each size runs
+ * in five processes side by side ({@code -Druns}). The tables have processor time and wake-ups by thread, and bytes by kind.
+ * Linux only. The machine must be idle.
  */
 public final class Idle {
-    private static final int GIVE_UP_SECONDS = 300;
-    private static final int AGENTS = 20;
+    private static final int RUNS = Integer.getInteger("runs", 5);
 
-    private final int settleSeconds;
-    private final int seconds;
+    /** A young node exchanges more often. */
+    private static final int SETTLE_SECONDS = 60;
 
-    private Idle(int settleSeconds, int seconds) {
-        this.settleSeconds = settleSeconds;
-        this.seconds = seconds;
-    }
+    private static final int AGENT_SETTLE_SECONDS = 20;
 
-    /** Runs the measurement. Arguments: seconds to measure each (60), then sizes (20, 100, 1,000). */
+    /** Rows that would print as zeros are left out. */
+    private static final double LEAST_SHOWN = 0.0005;
+
+    private Idle() {}
+
+    /** Arguments: seconds to measure each size (30, one push/pull interval), then sizes (1, 20, 100). */
     public static void main(String[] args) throws InterruptedException, IOException {
-        int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 60;
-        List<Integer> sizes = new ArrayList<>();
-        for (int i = 1; i < args.length; i++) {
-            sizes.add(Integer.parseInt(args[i]));
-        }
-        // As long as a node is young and exchanges more often; the periodic exchanges come every 30 s and less.
-        Idle idle = new Idle(Math.min(seconds, 40), seconds);
-        for (int size : sizes.isEmpty() ? List.of(20, 100, 1_000) : sizes) {
-            idle.ours(size);
-        }
-        idle.serf();
-        System.exit(0);
-    }
-
-    private void ours(int size) throws InterruptedException, IOException {
-        long heapBefore = Machine.heapUsed();
-        try (Loopback cluster = new Loopback(size)) {
-            Report report =
-                    new Report("idle").line("system", "hearsay", "one JVM").line("members", size, "");
-            report.line("all_see_all", cluster.converge(GIVE_UP_SECONDS), "s");
-            TimeUnit.SECONDS.sleep(settleSeconds);
-            Map<String, Long> before = cluster.sums();
-            long bytes = Machine.loopbackBytes();
-            long cpu = Machine.cpuNanos();
-            long start = System.nanoTime();
-            TimeUnit.SECONDS.sleep(seconds);
-            double took = Machine.seconds(start);
-            perMember(report, size, took, Machine.cpuNanos() - cpu, Machine.loopbackBytes() - bytes);
-            Map<String, Long> after = cluster.sums();
-            long payload = after.getOrDefault("bytes_out", 0L) - before.getOrDefault("bytes_out", 0L);
-            report.line("udp_payload", payload / took / size, "B/s per member, sent");
-            report.line(
-                    "heap", (Machine.heapUsed() - heapBefore) / 1024.0 / size, "KiB per member, after a collection");
-            report.line("suspicions", cluster.takeSuspicions(), "");
-            report.print();
+        int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 30;
+        List<Integer> sizes = Arrays.stream(args).skip(1).map(Integer::valueOf).toList();
+        for (int members : sizes.isEmpty() ? List.of(1, 20, 100) : sizes) {
+            System.out.printf(
+                    "%n%s: per member, median (least to most) of %d runs of %d s%n",
+                    members == 1 ? "one agent" : members + " members in one process", RUNS, seconds);
+            measure(members, seconds).forEach(Idle::print);
         }
     }
 
-    private void serf() throws InterruptedException, IOException {
-        List<Process> agents = new ArrayList<>();
+    private static Map<String, double[]> measure(int members, int seconds) throws InterruptedException, IOException {
+        List<IdleRun> runs = new ArrayList<>();
         try {
-            for (int i = 1; i <= AGENTS; i++) {
-                agents.add(agent(i));
+            for (int i = 0; i < RUNS; i++) {
+                runs.add(new IdleRun(members));
+                runs.get(i).awaitStart();
             }
-            TimeUnit.SECONDS.sleep(settleSeconds);
-            long cpu = cpu(agents);
-            long bytes = Machine.loopbackBytes();
-            long start = System.nanoTime();
+            TimeUnit.SECONDS.sleep(members == 1 ? AGENT_SETTLE_SECONDS : SETTLE_SECONDS);
+            for (IdleRun run : runs) {
+                run.begin();
+            }
             TimeUnit.SECONDS.sleep(seconds);
-            double took = Machine.seconds(start);
-            Report report =
-                    new Report("idle").line("system", "serf", "a process each").line("members", AGENTS, "");
-            perMember(report, AGENTS, took, cpu(agents) - cpu, Machine.loopbackBytes() - bytes);
-            long resident = 0;
-            for (Process agent : agents) {
-                resident += Machine.residentBytes(agent.pid());
+            Map<String, double[]> figures = new TreeMap<>();
+            for (int i = 0; i < RUNS; i++) {
+                for (Map.Entry<String, Double> figure : runs.get(i).end().entrySet()) {
+                    figures.computeIfAbsent(figure.getKey(), name -> new double[RUNS])[i] = figure.getValue();
+                }
             }
-            report.line("resident", resident / 1024.0 / AGENTS, "KiB per member, of the process");
-            report.line("alive_agents", agents.stream().filter(Process::isAlive).count(), "");
-            report.print();
-        } catch (IOException e) {
-            System.out.println("serf: not measured, it does not run: " + e.getMessage());
+            return figures;
         } finally {
-            for (Process agent : agents) {
-                agent.destroyForcibly().waitFor();
-            }
+            runs.forEach(IdleRun::close);
         }
     }
 
-    private static void perMember(Report report, int members, double seconds, long cpuNanos, long bytes) {
-        report.line("measured", seconds, "s");
-        report.line("millicores", cpuNanos / 1e6 / seconds / members, "per member");
-        report.line("loopback", bytes / seconds / members, "B/s per member, all headers, of the whole machine");
-    }
-
-    private static long cpu(List<Process> agents) throws IOException {
-        long sum = 0;
-        for (Process agent : agents) {
-            sum += Machine.cpuNanos(agent.pid());
+    private static void print(String name, double[] runs) {
+        Arrays.sort(runs);
+        if (runs[RUNS - 1] >= LEAST_SHOWN) {
+            double median = (runs[(RUNS - 1) / 2] + runs[RUNS / 2]) / 2;
+            System.out.printf(Locale.ROOT, "%-38s %9.3f  (%.3f to %.3f)%n", name, median, runs[0], runs[RUNS - 1]);
         }
-        return sum;
-    }
-
-    /** They start side by side: whoever comes before the first tries again. */
-    private static Process agent(int i) throws IOException {
-        List<String> command = LoopbackAgent.command(true, "s" + i, "127.94.0." + i, "");
-        if (i > 1) {
-            command.addAll(List.of("-retry-join=127.94.0.1:" + LoopbackAgent.PORT, "-retry-interval=1s"));
-        }
-        return LoopbackAgent.start(command);
     }
 }

@@ -1,0 +1,116 @@
+package dev.hearsay.bench;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** One process that {@link Idle} measures. It has a network namespace of its own, so that ports and byte counters are its alone. */
+final class IdleRun implements AutoCloseable {
+    private static final List<String> OWN_NETWORK =
+            List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh");
+
+    /** Linux rounds the user time and the system time of a process to 10 ms each. */
+    private static final long ROUNDING_NANOS = 20_000_000;
+
+    private final Process process;
+    private final int members;
+    private Map<String, Long> sentBefore = Map.of();
+    private Map<String, ThreadUsage> threadsBefore = Map.of();
+    private long cpuBefore;
+    private long begunAt;
+
+    /** Starts a pool of so many members. One member is an agent, started by the launcher. */
+    IdleRun(int members) throws IOException {
+        this.members = members;
+        List<String> command = new ArrayList<>(OWN_NETWORK);
+        if (members == 1) {
+            command.addAll(List.of("./hearsay", "agent", "-node=idle", "-bind=127.0.0.1"));
+        } else {
+            command.addAll(List.of(
+                    ProcessHandle.current().info().command().orElseThrow(),
+                    "-Xmx2g",
+                    "-XX:+UseSerialGC",
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    IdlePool.class.getName(),
+                    Integer.toString(members)));
+        }
+        process = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+    }
+
+    /** Waits until the agent speaks, or all members see each other. */
+    void awaitStart() throws IOException {
+        readLine();
+        sent();
+    }
+
+    void begin() throws IOException {
+        sentBefore = sent();
+        threadsBefore = ThreadUsage.of(process.pid());
+        cpuBefore = Machine.cpuNanos(process.pid());
+        begunAt = System.nanoTime();
+    }
+
+    /** The figures since {@link #begin}, by name. Rates are per member. */
+    Map<String, Double> end() throws IOException {
+        double memberSeconds = Machine.seconds(begunAt) * members;
+        Map<String, Double> figures = new TreeMap<>();
+        for (ThreadUsage thread : used()) {
+            for (String name : List.of("all", "thread " + thread.name())) {
+                figures.merge("millicores: " + name, thread.cpuNanos() / 1e6 / memberSeconds, Double::sum);
+                figures.merge("wake-ups/s: " + name, thread.wakeUps() / memberSeconds, Double::sum);
+            }
+        }
+        figures.put("resident MB of the process", Machine.residentBytes(process.pid()) / (double) (1 << 20));
+        sent().forEach((kind, bytes) ->
+                figures.put("bytes/s: " + kind, (bytes - sentBefore.getOrDefault(kind, 0L)) / memberSeconds));
+        return figures;
+    }
+
+    private List<ThreadUsage> used() throws IOException {
+        long all = Machine.cpuNanos(process.pid()) - cpuBefore;
+        List<ThreadUsage> used = new ArrayList<>();
+        ThreadUsage.of(process.pid()).forEach((id, after) -> {
+            ThreadUsage before = threadsBefore.getOrDefault(id, ThreadUsage.NONE);
+            used.add(new ThreadUsage(
+                    after.name(), after.cpuNanos() - before.cpuNanos(), after.wakeUps() - before.wakeUps()));
+        });
+        long rest = all - used.stream().mapToLong(ThreadUsage::cpuNanos).sum();
+        if (rest > ROUNDING_NANOS) {
+            used.add(new ThreadUsage("that has ended", rest, 0));
+        }
+        return used;
+    }
+
+    private Map<String, Long> sent() throws IOException {
+        Map<String, Long> sent = new TreeMap<>();
+        if (members > 1) {
+            process.getOutputStream().write('\n');
+            process.getOutputStream().flush();
+            for (String line = readLine(); !line.equals(IdlePool.END); line = readLine()) {
+                if (line.startsWith(IdlePool.SENT)) {
+                    String[] fields = line.split("\t", -1);
+                    sent.put(fields[1], Long.parseLong(fields[2]));
+                }
+            }
+        }
+        return sent;
+    }
+
+    private String readLine() throws IOException {
+        String line = process.inputReader().readLine();
+        if (line == null) {
+            throw new IOException("the process has ended: this benchmark needs ip and the right to run 'unshare -rn'");
+        }
+        return line;
+    }
+
+    @Override
+    public void close() {
+        process.destroyForcibly().onExit().join();
+    }
+}
