@@ -48,7 +48,7 @@ class IdleTest {
         sim.run(MINUTE);
         Map<String, Long> rates = new TreeMap<>();
         for (Wiretap.Packet packet : tap.packets()) {
-            long bytes = new MemberlistSizes().packet(packet.message()) + HEADERS;
+            long bytes = (long) new MemberlistSizes().packet(packet.message()) + HEADERS;
             rates.merge(packet.message().getClass().getSimpleName(), bytes, Long::sum);
         }
         rates.replaceAll((kind, bytes) -> Math.round(bytes / 60.0 / MEMBERS));
