@@ -3,7 +3,6 @@ package dev.hearsay.sim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -21,31 +20,22 @@ public final class Agreement {
 
     /** True of a node that runs and does not see the cluster as it is at this moment. */
     static Predicate<SimNode> dissents(List<SimNode> nodes) {
-        BitSet running = new BitSet();
-        for (SimNode node : nodes) {
-            running.set(node.index(), runs(node));
-        }
+        Names running = Names.of(nodes.stream().filter(Agreement::runs).toList());
         return node -> runs(node) && misses(node.members(), running);
     }
 
     /** Whether the table misses one that runs, suspects one, or has one alive that does not run. */
-    private static boolean misses(MemberTable table, BitSet running) {
-        if (table.live() != running.cardinality()) {
+    private static boolean misses(MemberTable table, Names running) {
+        if (table.live() != running.size()) {
             return true;
         }
         for (int i = 0; i < table.size(); i++) {
             Member member = table.at(i);
-            if (member.state().live() && (member.state() != MemberState.ALIVE || !runs(member.name(), running))) {
+            if (member.state().live() && (member.state() != MemberState.ALIVE || running.number(member.name()) < 0)) {
                 return true;
             }
         }
         return false;
-    }
-
-    /** Whether there is a node of that name, and it runs: an adversary may have invented the member. */
-    private static boolean runs(String name, BitSet running) {
-        int index = SimNode.indexOf(name);
-        return index >= 0 && running.get(index);
     }
 
     private static boolean runs(SimNode node) {

@@ -22,7 +22,7 @@ final class Beliefs {
     private static final int FIRST_CAPACITY = 64;
     private static final int NONE = -1;
 
-    private final Map<String, Integer> numbers = new HashMap<>();
+    private final Names names = new Names();
     private final Map<Belief, Integer> byValue = new HashMap<>();
     private final Map<Address, Integer> residents = new HashMap<>();
     // By number of the belief.
@@ -53,7 +53,7 @@ final class Beliefs {
 
     /** How many names have a number. */
     int names() {
-        return numbers.size();
+        return names.size();
     }
 
     /** The number of the only member that was ever believed to be at that address; -1 if none was, or {@link #SEVERAL}. */
@@ -68,8 +68,7 @@ final class Beliefs {
 
     /** The number of the name, from 0; -1 if it has none. */
     int number(String name) {
-        Integer known = numbers.get(name);
-        return known == null ? -1 : known;
+        return names.number(name);
     }
 
     /** The number of the name, which gets one if it has none. */
@@ -78,8 +77,7 @@ final class Beliefs {
         if (known >= 0) {
             return known;
         }
-        int number = numbers.size();
-        numbers.put(name, number);
+        int number = names.add(name);
         if (number == latest.length) {
             latest = Arrays.copyOf(latest, number * 2);
         }
@@ -122,12 +120,13 @@ final class Beliefs {
         return new Member(held.claim, held.leaving, held.damped, since);
     }
 
+    @SuppressWarnings("ReferenceEquality") // A shortcut that saves reading the address.
     private boolean is(int belief, Member member) {
         Belief known = Objects.requireNonNull(beliefs[belief]);
-        return known.claim.equals(member.claim())
-                && known.width == member.address().ipLength()
-                && known.leaving == member.leaving()
-                && known.damped == member.damped();
+        boolean sameClaim = known.claim == member.claim()
+                || (known.claim.equals(member.claim())
+                        && known.width == member.address().ipLength());
+        return sameClaim && known.leaving == member.leaving() && known.damped == member.damped();
     }
 
     private int find(Member member) {

@@ -8,8 +8,6 @@ import dev.hearsay.core.membership.MemberTable;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,7 @@ public final class Invariants {
 
     private final Engine engine;
     private final boolean hostile;
-    private final Map<String, SimNode> byName = new HashMap<>();
+    private final Names names;
     private final long[] excusedUntil;
     private final long[] distrustedUntil;
     private final long[] readsOldAt;
@@ -61,9 +59,7 @@ public final class Invariants {
         Arrays.fill(excusedUntil, NEVER);
         Arrays.fill(distrustedUntil, NEVER);
         Arrays.fill(readsOldAt, NEVER);
-        for (SimNode node : engine.nodes()) {
-            byName.put(node.name(), node);
-        }
+        this.names = Names.of(engine.nodes());
         this.grace = grace(engine.config(), excusedUntil.length);
     }
 
@@ -121,7 +117,8 @@ public final class Invariants {
             throw violated(
                     observer, "the incarnation of " + after.name() + " went back: from " + before + " to " + after);
         }
-        SimNode subject = byName.get(after.name());
+        int index = names.number(after.name());
+        SimNode subject = index < 0 ? null : engine.nodes().get(index);
         if (hostile && subject != observer) {
             return;
         }
@@ -140,8 +137,7 @@ public final class Invariants {
         }
         boolean declaredDead = after.state() == MemberState.DEAD
                 && (before == null || before.state().live());
-        boolean excused =
-                engine.now() <= excusedUntil[subject.index()] || engine.now() <= distrustedUntil[observer.index()];
+        boolean excused = engine.now() <= excusedUntil[index] || engine.now() <= distrustedUntil[observer.index()];
         if (declaredDead && subject.isUp() && !excused) {
             boolean forgiven = engine.links().lossy()
                     || engine.now() <= lossyUntil

@@ -67,19 +67,6 @@ public final class SimNode {
         return "n" + index;
     }
 
-    /** The index in a name as {@link #nameOf} makes it; -1 if it is none. */
-    static int indexOf(String name) {
-        int index = 0;
-        for (int i = 1; i < name.length(); i++) {
-            int digit = name.charAt(i) - '0';
-            if (digit < 0 || digit > 9 || index > SimulationBuilder.MAX_NODES) {
-                return -1;
-            }
-            index = index * 10 + digit;
-        }
-        return name.length() > 1 && name.charAt(0) == 'n' ? index : -1;
-    }
-
     /** Returns its index, from 0. */
     public int index() {
         return index;

@@ -38,7 +38,10 @@ final class Starter {
                 everybody.add(core.self().claim());
             }
         }
-        List<Claim> known = List.copyOf(everybody);
+        // Every node reads all claims. Copies lie side by side in memory, the originals each inside its node.
+        List<Claim> known = everybody.stream()
+                .map(c -> new Claim(c.node(), c.incarnation(), c.address(), c.meta(), c.versions(), c.state()))
+                .toList();
         for (SimNode node : engine.nodes()) {
             engine.command(node, "start", (core, now, out) -> core.start(known, now, out));
         }

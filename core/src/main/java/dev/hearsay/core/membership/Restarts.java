@@ -46,7 +46,7 @@ public final class Restarts {
     void heard(Member member, long now) {
         long within = peers.restartNanos(member.meta());
         if (within == 0) {
-            deadlines.remove(member.name());
+            over(member.name());
         } else if (deadlines.putIfAbsent(member.name(), now + within) == null) {
             count++;
         }
@@ -65,6 +65,8 @@ public final class Restarts {
 
     /** The member has failed or left, or is known no more. */
     void over(String member) {
-        deadlines.remove(member);
+        if (!deadlines.isEmpty()) {
+            deadlines.remove(member);
+        }
     }
 }
