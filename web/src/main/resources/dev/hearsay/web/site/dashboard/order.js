@@ -3,14 +3,12 @@ import { hostPort } from "./format.js";
 import { STATUSES, roundTrip } from "./store.js";
 
 /** Most texts whose keys are remembered; then all are forgotten. */
-const MOST_KEYS = 20_000;
+const MOST_KEYS = 50_000;
 const KEYS = new Map();
 
 /** Compares texts as people do: numbers in them by their value, so "node-9" before "node-10"; capitals beside small letters. */
 export function byName(a, b) {
-  const keyA = sortKey(a);
-  const keyB = sortKey(b);
-  return keyA < keyB ? -1 : keyA > keyB ? 1 : a < b ? -1 : a > b ? 1 : 0;
+  return byKeys(textKeys(a), textKeys(b));
 }
 
 /** The columns by which members can be sorted. */
@@ -30,18 +28,20 @@ export function matcher(text) {
 
 /** Members in the order of a column; equal ones by name. */
 export function sorted(state, members, column, down, own) {
-  const rtt = column === "rtt" ? new Map(members.map((member) => [member, roundTrip(state, own, member.name)])) : null;
-  const compare = {
-    status: (a, b) => rank(a.status) - rank(b.status),
-    name: () => 0,
-    address: (a, b) => byName(address(a), address(b)),
+  const keysOf = {
+    status: (member) => [rank(member.status)],
+    name: (member) => textKeys(member.name),
+    address: (member) => textKeys(address(member)),
     // Who has none comes last, whichever way.
-    rtt: (a, b) => known(rtt.get(a), down) - known(rtt.get(b), down),
-    tags: (a, b) => byName(tagsText(a), tagsText(b)),
-    incarnation: (a, b) => a.incarnation - b.incarnation,
+    rtt: (member) => [known(roundTrip(state, own, member.name), down)],
+    tags: (member) => textKeys(tagsText(member)),
+    incarnation: (member) => [member.incarnation],
   }[column];
   const sign = down ? -1 : 1;
-  return members.sort((a, b) => sign * compare(a, b) || (column === "name" ? sign : 1) * byName(a.name, b.name));
+  return members
+    .map((member) => ({ member, keys: keysOf(member), name: textKeys(member.name) }))
+    .sort((a, b) => sign * byKeys(a.keys, b.keys) || byKeys(a.name, b.name))
+    .map((row) => row.member);
 }
 
 /** Its address and port. */
@@ -71,11 +71,16 @@ function has(member, word) {
   );
 }
 
+/* By the first key, then by the second if there is one. */
+function byKeys(a, b) {
+  return a[0] < b[0] ? -1 : a[0] > b[0] ? 1 : a[1] < b[1] ? -1 : a[1] > b[1] ? 1 : 0;
+}
+
 /* Collators are dear where ten thousand comparisons are made for each sorting: keys are made once, and compared plainly. */
-function sortKey(text) {
+function textKeys(text) {
   let key = KEYS.get(text);
   if (key === undefined) {
-    key = text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(16, "0"));
+    key = [text.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(16, "0")), text];
     if (KEYS.size >= MOST_KEYS) {
       KEYS.clear();
     }

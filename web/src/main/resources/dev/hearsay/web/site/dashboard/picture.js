@@ -17,7 +17,10 @@ export const GLOW_MILLIS = 1600;
 const MOVE_MILLIS = 500;
 /** Up to this number of members each has its name beside it. */
 const MOST_NAMES = 40;
+/** Above this number, members merge into an area. The alive are pale then, so that the rest stands out, and nobody glides. */
+const CROWD = 2000;
 const MARGIN = 26;
+const LEAST_RADIUS = 1.8;
 /** Among a thousand small discs, what needs a look is larger than they are: its radius in pixels at least. */
 const LEAST_TO_SEE = 4.5;
 const ORDER = ["left", "leaving", "alive", "failed", "suspect"];
@@ -82,7 +85,7 @@ export class Picture {
   place({ places, circles, hulls, unit }, now) {
     const fit = this.#fit(places, circles);
     const moved = (point) => ({ ...point, x: fit.x + point.x * fit.scale, y: fit.y + point.y * fit.scale });
-    const still = this.#spots.size === 0 || CALM.matches;
+    const still = this.#spots.size === 0 || places.size > CROWD || CALM.matches;
     const spots = new Map();
     for (const [name, place] of places) {
       const to = moved(place);
@@ -94,7 +97,7 @@ export class Picture {
     this.#circles = circles.map((circle) => ({ ...moved(circle), r: circle.r * fit.scale }));
     this.#hulls = hulls.map((hull) => ({ label: hull.label, points: hull.points.map(moved) }));
     const crowd = Math.sqrt((this.#width * this.#height) / Math.max(1, places.size));
-    this.#radius = Math.max(1.8, Math.min(9, unit > 0 ? fit.scale * unit * 0.34 : crowd * 0.13));
+    this.#radius = Math.max(places.size > CROWD ? LEAST_RADIUS / 2 : LEAST_RADIUS, Math.min(9, unit > 0 ? fit.scale * unit * 0.34 : crowd * 0.13));
     this.#scale = fit.scale;
   }
 
@@ -246,9 +249,11 @@ export class Picture {
     // Those that need a look are drawn last, above the others.
     const rank = ({ status, matches }) => ORDER.indexOf(status) + (matches ? ORDER.length : 0);
     for (const { status, matches, points } of [...kinds.values()].sort((a, b) => rank(a) - rank(b))) {
-      const radius = NEEDS_A_LOOK.has(status) ? Math.max(this.#radius, LEAST_TO_SEE) : this.#radius;
+      const few = matches && points.length <= CROWD;
+      const radius = Math.max(this.#radius, NEEDS_A_LOOK.has(status) ? LEAST_TO_SEE : few ? LEAST_RADIUS : 0);
+      const pale = scene.stale || (status === "alive" && !few);
       const { image, half } = this.#stamps.of(status, radius, this.#colours, this.#ratio);
-      pen.globalAlpha = matches ? (scene.stale ? 0.55 : 1) : 0.13;
+      pen.globalAlpha = matches ? (pale ? 0.55 : 1) : 0.13;
       for (const { x, y } of points) {
         pen.drawImage(image, this.#whole(x - half), this.#whole(y - half), image.width / this.#ratio, image.height / this.#ratio);
       }
