@@ -100,8 +100,8 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Subscribes a listener to all events from now on. It hears them one at a time, in order, on the application's
-     * executor. A slow listener delays only itself: up to {@value Listener#MAX_PENDING} events wait for it, then the
-     * node drops and counts the oldest.
+     * executor. A slow listener delays only itself: up to {@value Listener#MAX_PENDING} events wait for it, or two for
+     * each member if that is more. Then the node drops and counts the oldest.
      *
      * @return ends the subscription when closed; no call begins after that
      */
@@ -321,7 +321,7 @@ public interface Cluster extends AutoCloseable {
     /** Hears what happens in the cluster. The node logs and otherwise ignores exceptions of a listener. */
     @FunctionalInterface
     interface Listener {
-        /** How many events wait for a slow listener before the node drops the oldest. */
+        /** How many events wait for a slow listener before the node drops the oldest; in a large pool, two a member. */
         int MAX_PENDING = 4096;
 
         /** Called when the state of a member has changed. */

@@ -3,12 +3,14 @@ package dev.hearsay.api.node;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.MemberEvent.Kind;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /** From the core's words to the API's. */
 public final class ApiConversion {
@@ -33,11 +35,16 @@ public final class ApiConversion {
 
     /** The member as the application sees it. */
     public static ClusterMember toApi(Member member) {
+        return toApi(member, Tags::decode);
+    }
+
+    /** The same, with a decoder of tags that may remember its results. */
+    static ClusterMember toApi(Member member, Function<Bytes, Map<String, String>> decoder) {
         Trailer trailer = trailer(member);
         return new ClusterMember(
                 member.name(),
                 Endpoints.toSocket(member.address()),
-                tags(member),
+                bare(member) ? Map.of() : decoder.apply(member.meta()),
                 member.meta(),
                 status(member, trailer),
                 member.incarnation(),

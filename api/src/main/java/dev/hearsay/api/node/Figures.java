@@ -103,10 +103,10 @@ public final class Figures {
         stats.put("encrypted", wire.keyring() != null);
         put(stats, "event_queue", vitals.queuedEvents());
         put(stats, "event_time", vitals.eventTime());
-        put(stats, "failed", count(snapshot, MemberState.DEAD));
+        put(stats, "failed", countGone(snapshot, MemberState.DEAD));
         put(stats, "health_score", vitals.health());
         put(stats, "intent_queue", vitals.queuedUpdates() - vitals.queuedEvents() - vitals.queuedQueries());
-        put(stats, "left", count(snapshot, MemberState.LEFT));
+        put(stats, "left", countGone(snapshot, MemberState.LEFT));
         put(stats, "member_time", vitals.memberTime());
         put(stats, "members", snapshot.members().size());
         put(stats, "query_queue", vitals.queuedQueries());
@@ -165,9 +165,10 @@ public final class Figures {
         stats.put(key, value);
     }
 
-    private static int count(PublishedView snapshot, MemberState state) {
+    private static int countGone(PublishedView snapshot, MemberState state) {
         int count = 0;
-        for (Member member : snapshot.members()) {
+        for (Member member :
+                snapshot.members().subList(snapshot.live(), snapshot.members().size())) {
             count += member.state() == state ? 1 : 0;
         }
         return count;

@@ -25,12 +25,18 @@ record ListenerEvent(Event event, @Nullable ReceivedQuery query) {
 
     /** Tells the listener from now on, as one of those. */
     static Subscription subscribe(
-            Listener listener, List<ListenerQueue<ListenerEvent>> listeners, Callbacks callbacks, AtomicLong dropped) {
+            Listener listener,
+            List<ListenerQueue<ListenerEvent>> listeners,
+            Callbacks callbacks,
+            AtomicLong dropped,
+            NodeLoop loop) {
         AtomicReference<@Nullable ListenerQueue<ListenerEvent>> self = new AtomicReference<>();
         ListenerQueue<ListenerEvent> queue = new ListenerQueue<>(
                 heard -> heard.tell(listener),
                 heard -> 1,
-                Listener.MAX_PENDING,
+                // A join reports every member in one turn, faster than any listener.
+                () -> Math.max(
+                        Listener.MAX_PENDING, 2L * loop.snapshot().members().size()),
                 callbacks,
                 dropped,
                 () -> listeners.remove(self.get()));

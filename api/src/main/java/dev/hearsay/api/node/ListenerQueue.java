@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
 
     private final Consumer<? super E> listener;
     private final ToLongFunction<? super E> weigh;
-    private final long maxWeight;
+    private final LongSupplier maxWeight;
     private final Callbacks callbacks;
     private final AtomicLong dropped;
     private final Runnable onClose;
@@ -47,6 +48,17 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             Callbacks callbacks,
             AtomicLong dropped,
             Runnable onClose) {
+        this(listener, weigh, () -> maxWeight, callbacks, dropped, onClose);
+    }
+
+    /** The same with a bound that is asked for at each offer. */
+    ListenerQueue(
+            Consumer<? super E> listener,
+            ToLongFunction<? super E> weigh,
+            LongSupplier maxWeight,
+            Callbacks callbacks,
+            AtomicLong dropped,
+            Runnable onClose) {
         this.listener = listener;
         this.weigh = weigh;
         this.maxWeight = maxWeight;
@@ -63,7 +75,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             }
             weight += weigh.applyAsLong(event);
             pending.addLast(event);
-            while (weight > maxWeight) {
+            while (weight > maxWeight.getAsLong()) {
                 weight -= weigh.applyAsLong(pending.removeFirst());
                 dropped.incrementAndGet();
             }

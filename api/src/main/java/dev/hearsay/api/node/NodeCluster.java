@@ -168,7 +168,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     @Override
     public Subscription listen(Listener listener) {
         return ListenerEvent.subscribe(
-                requireNonNull(listener, "listener is null"), listeners, callbacks, listenerDropped);
+                requireNonNull(listener, "listener is null"), listeners, callbacks, listenerDropped, driver);
     }
 
     @Override

@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param self this node
  * @param version of the members: equal versions mean equal members
- * @param members everybody known, in no order; unmodifiable
+ * @param members everybody known, the live first; unmodifiable
  * @param live how many of them are alive or suspect
  * @param figures counters, at most {@link #FIGURES_NANOS} older than the members
  */

@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * twice, versions that cannot be true or have nothing in common with ours.
  */
 public final class Membership {
+    /**
+     * Most arrivals that a node repeats from the first list it gets: about 20 s of gossip. The pool knows its own members,
+     * except perhaps the newest, which stand last. Repeating 10,000 would fill every packet for minutes.
+     */
+    static final int MAX_REPEATED_AT_JOIN = 1024;
+
     /** So many members look at a damped one each time, on average. */
     private static final int PROBATION_PROBES = 16;
 
@@ -116,11 +122,15 @@ public final class Membership {
 
     /** A member says, or somebody repeats, that it is there. */
     public void onAlive(Message.Alive news, long now, Outbox out) {
+        onAlive(news, true, now, out);
+    }
+
+    private void onAlive(Message.Alive news, boolean repeatArrival, long now, Outbox out) {
         Member known = table.find(news.node());
         if (!self.versions().compatible(news.versions()) && !news.node().equals(self.name())) {
             counters.count(Counter.VERSIONS_REJECTED);
         } else if (known == null) {
-            arrive(news, now, out);
+            arrive(news, repeatArrival, now, out);
         } else if (!known.address().equals(news.address()) && known.claimed().live() && !freed(known, news)) {
             nameConflict(known, news, now, out);
         } else if (node.isSelf(known)) {
@@ -149,7 +159,7 @@ public final class Membership {
         }
     }
 
-    private void arrive(Message.Alive news, long now, Outbox out) {
+    private void arrive(Message.Alive news, boolean repeat, long now, Outbox out) {
         if (refused(news)) {
             return;
         }
@@ -160,9 +170,9 @@ public final class Membership {
         Member member = alive(news, intents.leaving(news.node()), now);
         table.put(member);
         restarts.heard(member, now);
-        if (young) {
+        if (repeat && young) {
             rumors.spreadBriefly(news);
-        } else {
+        } else if (repeat) {
             rumors.spread(news);
         }
         out.emit(new Event.MemberJoined(member));
@@ -265,7 +275,11 @@ public final class Membership {
      * value: it becomes a suspicion.
      */
     public void merge(List<Claim> claims, long now, Outbox out) {
+        long unrepeated = table.size() > 1
+                ? 0
+                : claims.stream().filter(claim -> claim.state().live()).count() - MAX_REPEATED_AT_JOIN;
         for (Claim claim : claims) {
+            boolean repeat = unrepeated-- <= 0;
             if (believed(claim)) {
                 counters.count(Counter.NEWS_STALE);
                 continue;
@@ -275,6 +289,7 @@ public final class Membership {
                     onAlive(
                             new Message.Alive(
                                     claim.node(), claim.incarnation(), claim.address(), claim.meta(), claim.versions()),
+                            repeat,
                             now,
                             out);
                 case LEFT ->
