@@ -25,7 +25,8 @@ class DetectionTest {
     /** Until all others list it as failed: milliseconds, in order. */
     private static List<Long> untilAllKnow(Config config, Fault fault) {
         List<Long> millis = Collections.synchronizedList(new ArrayList<>());
-        Seeds.each(Seeds.MANY, seed -> {
+        // The wait for the first probe spreads too widely for a median of fewer.
+        Seeds.each(Math.max(100, Seeds.MANY), seed -> {
             Simulation sim = joined(config, seed);
             if (fault == Fault.KILLED) {
                 sim.crash(VICTIM);

@@ -4,7 +4,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -83,9 +82,6 @@ class PrintingPool extends Pool {
     /** Its name is n and the number. */
     @Override
     Process victim(String name, int number) throws IOException {
-        // A starting JVM must not take the processor from members that are being timed.
-        List<String> command = new ArrayList<>(List.of("nice"));
-        command.addAll(program.command(number, number));
-        return host(command);
+        return host(program.command(number, number));
     }
 }

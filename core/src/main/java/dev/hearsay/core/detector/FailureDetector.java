@@ -382,10 +382,13 @@ public final class FailureDetector implements Suspicions.Prober {
         boolean asked = known != null && known.address().equals(probe.target().address());
         if (known != null && asked && known.claimed().live()) {
             counters.count(Counter.PROBES_FAILED);
-            if (refused) {
+            boolean spokeMeanwhile = known.incarnation() != probe.target().incarnation();
+            if (refused && spokeMeanwhile) {
+                // The refusal may be older than a restart, and says nothing about the new process.
+                probe(known, now, out);
+            } else if (refused) {
                 suspicions.onRefusal(known, probe.refusedAt(), now, out);
             } else {
-                boolean spokeMeanwhile = known.incarnation() != probe.target().incarnation();
                 suspicions.onSilence(known, spokeMeanwhile ? 0 : now - probe.begun(), now, out);
             }
         }
