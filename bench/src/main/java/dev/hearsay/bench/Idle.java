@@ -21,6 +21,7 @@ public final class Idle {
     private static final int SETTLE_SECONDS = 60;
 
     private static final int AGENT_SETTLE_SECONDS = 20;
+    private static final int COMPILE_SECONDS = 10;
 
     /** Rows that would print as zeros are left out. */
     private static final double LEAST_SHOWN = 0.0005;
@@ -46,7 +47,11 @@ public final class Idle {
                 runs.add(new IdleRun(members));
                 runs.get(i).awaitStart();
             }
-            TimeUnit.SECONDS.sleep(members == 1 ? AGENT_SETTLE_SECONDS : SETTLE_SECONDS);
+            TimeUnit.SECONDS.sleep((members == 1 ? AGENT_SETTLE_SECONDS : SETTLE_SECONDS) - COMPILE_SECONDS);
+            for (IdleRun run : runs) {
+                run.beginBytes();
+            }
+            TimeUnit.SECONDS.sleep(COMPILE_SECONDS);
             for (IdleRun run : runs) {
                 run.begin();
             }

@@ -20,6 +20,7 @@ final class IdleRun implements AutoCloseable {
     private Map<String, ThreadUsage> threadsBefore = Map.of();
     private long cpuBefore;
     private long begunAt;
+    private long bytesBegunAt;
 
     /** Starts a pool of so many members. One member is an agent, started by the launcher. */
     IdleRun(int members) throws IOException {
@@ -48,8 +49,13 @@ final class IdleRun implements AutoCloseable {
         sent();
     }
 
-    void begin() throws IOException {
+    /** Comes well before {@link #begin}: the answer gives the process's compilers work that is not the members'. */
+    void beginBytes() throws IOException {
         sentBefore = sent();
+        bytesBegunAt = System.nanoTime();
+    }
+
+    void begin() throws IOException {
         threadsBefore = ThreadUsage.of(process.pid());
         cpuBefore = Machine.cpuNanos(process.pid());
         begunAt = System.nanoTime();
@@ -66,8 +72,10 @@ final class IdleRun implements AutoCloseable {
             }
         }
         figures.put("resident MB of the process", Machine.residentBytes(process.pid()) / (double) (1 << 20));
-        sent().forEach((kind, bytes) ->
-                figures.put("bytes/s: " + kind, (bytes - sentBefore.getOrDefault(kind, 0L)) / memberSeconds));
+        Map<String, Long> sent = sent();
+        double byteSeconds = Machine.seconds(bytesBegunAt) * members;
+        sent.forEach((kind, bytes) ->
+                figures.put("bytes/s: " + kind, (bytes - sentBefore.getOrDefault(kind, 0L)) / byteSeconds));
         return figures;
     }
 
