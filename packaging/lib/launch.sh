@@ -104,7 +104,13 @@ launch() {
         *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;;
         *) set -- "-XX:+Use${collector}GC" "$@" ;;
     esac
-    # Not every build of Java has all these options.
+    # Not every build of Java has all these options, so unknown ones are ignored. A mistake in the user's must not be:
+    # with -Xinternalversion, Java checks them and starts nothing.
+    if [ -n "${HEARSAY_OPTS:-}" ]; then
+        # shellcheck disable=SC2086
+        complaint=$("$java" -XX:+UnlockDiagnosticVMOptions $HEARSAY_OPTS -Xinternalversion 2>&1 </dev/null) ||
+            fail "Java refuses HEARSAY_OPTS: $complaint"
+    fi
     [ "$command" = sim ] || set -- -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "$@"
     [ -s "$archive" ] && set -- -XX:SharedArchiveFile="$archive" -Xlog:disable -Xlog:all=error:stderr "$@"
     [ -t 1 ] && set -- -Dhearsay.terminal=true "$@"

@@ -107,6 +107,14 @@ class LauncherTest {
     }
 
     @Test
+    void aMistypedOptionIsRefused() throws Exception {
+        java = Path.of(System.getProperty("java.home"));
+        options = "-XX:+Typo";
+        String output = String.join("\n", run("agent"));
+        assertTrue(output.startsWith("hearsay: Java refuses HEARSAY_OPTS:") && output.contains("Typo"), output);
+    }
+
+    @Test
     void aChosenCollectorIsTheOnlyOne() throws Exception {
         options = "-XX:+UseZGC";
         for (String command : List.of("agent", "sim", "members")) {
