@@ -15,13 +15,23 @@ import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.WireConfig;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** A node's figures at one moment, copied cheaply on its loop; {@link #byName} names them for whoever asks. */
 public final class Figures {
+    // An agent asks for all figures each second, so the names are made once.
+    private static final List<String> TRAFFIC_NAMES = Stream.of(Traffic.Kind.values())
+            .map(kind -> "hearsay." + kind.key())
+            .toList();
+    private static final List<String> COUNTER_NAMES = Stream.of(Counter.values())
+            .map(counter -> "hearsay." + counter.name().toLowerCase(Locale.ROOT))
+            .toList();
+
     private final Vitals vitals;
     private final long[] counters;
     private final long[] drops;
@@ -97,7 +107,7 @@ public final class Figures {
             Map<String, Long> kept,
             Map<String, Long> shared) {
         Figures figures = snapshot.figures();
-        Map<String, Object> stats = new LinkedHashMap<>();
+        Map<String, Object> stats = new LinkedHashMap<>(4 * COUNTER_NAMES.size());
         Vitals vitals = figures.vitals;
         put(stats, "coordinate_resets", vitals.coordinateResets());
         stats.put("encrypted", wire.keyring() != null);
@@ -140,10 +150,10 @@ public final class Figures {
         put(stats, "hearsay.state_fetching", figures.state.fetching() ? 1 : 0);
         shared.forEach((key, value) -> put(stats, "hearsay." + key, value));
         for (Traffic.Kind kind : Traffic.Kind.values()) {
-            put(stats, "hearsay." + kind.key(), figures.traffic.get(kind));
+            put(stats, TRAFFIC_NAMES.get(kind.ordinal()), figures.traffic.get(kind));
         }
         for (Counter counter : Counter.values()) {
-            put(stats, "hearsay." + counter.name().toLowerCase(Locale.ROOT), figures.counters[counter.ordinal()]);
+            put(stats, COUNTER_NAMES.get(counter.ordinal()), figures.counters[counter.ordinal()]);
         }
         for (DropReason reason : DropReason.values()) {
             long dropped = figures.drops[reason.ordinal()];

@@ -239,11 +239,11 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
         return figures.getOrDefault(name, 0L);
     }
 
-    /** The figures that are whole numbers, by name without prefix; drops are summed. */
+    /** The figures that are whole numbers other than zero, by name without prefix; drops are summed. */
     private static Map<String, Long> numbers(Map<String, ?> counted) {
-        Map<String, Long> numbers = new HashMap<>(2 * counted.size());
+        Map<String, Long> numbers = new HashMap<>();
         counted.forEach((name, value) -> {
-            if (value instanceof Long number) {
+            if (value instanceof Long number && number != 0) {
                 String plain = FigureMeters.name(name);
                 numbers.merge(plain.startsWith("dropped_") ? DROPPED : plain, number, Long::sum);
             }
