@@ -2,6 +2,7 @@ package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
+import dev.hearsay.sim.PacketArrival.Packet;
 import org.jspecify.annotations.Nullable;
 
 /** Carries packets from one machine to another: decides what becomes of each on its way, and counts it. */
@@ -73,10 +74,11 @@ final class Carrier {
         long leaves = engine.now() + uplink;
         long latency = path.packetLatency(fate);
         engine.carried(from, to, message, uplink + latency);
-        put(leaves + latency, to, from, carried, bytes, kind, hash);
+        Packet packet = new Packet(from.address(), carried, bytes, kind, hash);
+        put(leaves + latency, to, from, packet);
         if (path.twice(fate)) {
             traffic.packetsDuplicated++;
-            put(leaves + path.secondLatency(fate), to, from, carried, bytes, kind, hash);
+            put(leaves + path.secondLatency(fate), to, from, packet);
         }
     }
 
@@ -102,9 +104,8 @@ final class Carrier {
         return damaged;
     }
 
-    private void put(long time, SimNode to, SimNode from, Message message, int bytes, int kind, long hash) {
-        engine.add(new PacketArrival(
-                engine, time, to, from.index(), from.address(), from.nextSequence(), message, bytes, kind, hash));
+    private void put(long time, SimNode to, SimNode from, Packet packet) {
+        engine.add(new PacketArrival(engine, time, to, from.index(), from.nextSequence(), packet));
     }
 
     /** A packet that no node has sent reaches a machine after that time, wherever it says it comes from. */
@@ -117,11 +118,7 @@ final class Carrier {
                 engine.now() + delay,
                 to,
                 engine.nodes().size(),
-                source,
                 sequence,
-                carried,
-                bytes,
-                digest.kind(),
-                digest.hash()));
+                new Packet(source, carried, bytes, digest.kind(), digest.hash())));
     }
 }

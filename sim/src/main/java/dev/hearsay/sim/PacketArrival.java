@@ -14,32 +14,24 @@ final class PacketArrival extends Input {
     private final long digest;
 
     /**
-     * A packet on its way.
+     * What travels.
      *
-     * @param from index of the sending machine
      * @param source where it says it comes from
      * @param bytes its length as it was sent
      * @param digest what {@link Digest} makes of the message
      */
-    PacketArrival(
-            Engine engine,
-            long time,
-            SimNode to,
-            int from,
-            Address source,
-            long sequence,
-            Message message,
-            int bytes,
-            int kind,
-            long digest) {
+    record Packet(Address source, Message message, int bytes, int kind, long digest) {}
+
+    /** A packet on its way from the machine with that index. Its fields are copied, so that a waiting packet is one object. */
+    PacketArrival(Engine engine, long time, SimNode to, int from, long sequence, Packet packet) {
         super(time, to, from, sequence);
         this.engine = engine;
-        this.source = source;
+        this.source = packet.source();
         this.destination = to.address();
-        this.message = message;
-        this.bytes = bytes;
-        this.kind = kind;
-        this.digest = digest;
+        this.message = packet.message();
+        this.bytes = packet.bytes();
+        this.kind = packet.kind();
+        this.digest = packet.digest();
     }
 
     @Override
