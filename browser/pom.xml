@@ -42,6 +42,13 @@
       <artifactId>selenium</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- How tests wait. -->
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

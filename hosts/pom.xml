@@ -18,14 +18,14 @@
       <artifactId>hearsay-agent</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- How its own tests start agents as processes, and wait. -->
+    <!-- How its own tests start agents as processes. -->
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-agent</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- The DNS server whose answers change. -->
+    <!-- The DNS server whose answers change, and how tests wait. -->
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay</artifactId>

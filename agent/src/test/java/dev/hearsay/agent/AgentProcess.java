@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;
+import dev.hearsay.net.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigSource;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.cli.Cli;
+import dev.hearsay.net.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

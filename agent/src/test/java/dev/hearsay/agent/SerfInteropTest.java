@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.net.Await;
 import dev.hearsay.wire.Capability;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.net.Await;
 import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotContent.Known;
 import dev.hearsay.net.snapshot.SnapshotFile;

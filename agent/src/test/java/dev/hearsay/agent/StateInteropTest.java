@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.net.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,6 +1,6 @@
 package dev.hearsay.hosts;
 
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.hearsay.hosts;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import dev.hearsay.net.dns.SmallDns;
 import java.io.IOException;
 import java.nio.file.Files;

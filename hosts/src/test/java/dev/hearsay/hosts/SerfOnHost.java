@@ -2,7 +2,7 @@ package dev.hearsay.hosts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -3,10 +3,10 @@ package dev.hearsay.agent.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Codec;
+import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,9 +1,9 @@
 package dev.hearsay.agent.cluster;
 
 import dev.hearsay.Hearsay;
-import dev.hearsay.agent.Await;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.core.Config;
+import dev.hearsay.net.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.hearsay.agent.handler;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.FakeQuery;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.AgentProcess;
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import java.io.File;
 import java.io.IOException;
 import java.net.ServerSocket;

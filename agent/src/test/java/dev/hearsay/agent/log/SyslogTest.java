@@ -3,7 +3,7 @@ package dev.hearsay.agent.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

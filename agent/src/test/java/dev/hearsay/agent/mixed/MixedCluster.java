@@ -1,10 +1,10 @@
 package dev.hearsay.agent.mixed;
 
 import dev.hearsay.agent.AgentProcess;
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.mixed.Step.Action;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.mixed;
 
 import dev.hearsay.agent.AgentProcess;
-import dev.hearsay.agent.Await;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

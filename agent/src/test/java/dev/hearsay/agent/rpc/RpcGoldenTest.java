@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.FakeQuery;
 import dev.hearsay.agent.log.LogLevel;
@@ -14,6 +13,7 @@ import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.net.Await;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

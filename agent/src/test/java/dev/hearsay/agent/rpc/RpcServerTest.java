@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.FakeQuery;
 import dev.hearsay.agent.log.LogRing;
@@ -17,6 +16,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.net.Await;
 import dev.hearsay.wire.QueryFilters;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.StateType;
+import dev.hearsay.net.Await;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

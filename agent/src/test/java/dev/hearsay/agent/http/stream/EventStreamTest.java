@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.Await;
 import dev.hearsay.agent.FakeQuery;
 import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.Sse;
@@ -16,6 +15,7 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.net.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
