@@ -3,19 +3,13 @@ package dev.hearsay.api.node;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.MemberEvent.Kind;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.Function;
 
 /** From the core's words to the API's. */
 public final class ApiConversion {
-    private static final Trailer NOTHING = new Trailer(Set.of(), 0);
-
     private ApiConversion() {}
 
     /** The event as a listener sees it. */
@@ -35,16 +29,12 @@ public final class ApiConversion {
 
     /** The member as the application sees it. */
     public static ClusterMember toApi(Member member) {
-        return toApi(member, Tags::decode);
-    }
-
-    /** The same, with a decoder of tags that may remember its results. */
-    static ClusterMember toApi(Member member, Function<Bytes, Map<String, String>> decoder) {
-        Trailer trailer = trailer(member);
+        DecodedMeta meta = DecodedMeta.of(member);
+        Trailer trailer = meta.trailer();
         return new ClusterMember(
                 member.name(),
                 Endpoints.toSocket(member.address()),
-                bare(member) ? Map.of() : decoder.apply(member.meta()),
+                meta.tags(),
                 member.meta(),
                 status(member, trailer),
                 member.incarnation(),
@@ -54,26 +44,18 @@ public final class ApiConversion {
                 restarting(member, trailer));
     }
 
-    /** A member without a layer above memberlist has no tags, whatever its metadata looks like. */
+    /** The member's tags. */
     public static Map<String, String> tags(Member member) {
-        return bare(member) ? Map.of() : Tags.decode(member.meta());
-    }
-
-    private static Trailer trailer(Member member) {
-        return bare(member) ? NOTHING : Trailer.decode(member.meta());
+        return DecodedMeta.of(member).tags();
     }
 
     private static boolean restarting(Member member, Trailer trailer) {
         return trailer.restartSeconds() > 0 && member.state().live();
     }
 
-    private static boolean bare(Member member) {
-        return member.versions().delegateMax() == 0;
-    }
-
     /** What is believed of a member, in the API's words. */
     public static ClusterMember.Status status(Member member) {
-        return status(member, trailer(member));
+        return status(member, DecodedMeta.of(member).trailer());
     }
 
     private static ClusterMember.Status status(Member member, Trailer trailer) {

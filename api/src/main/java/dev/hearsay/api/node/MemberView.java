@@ -1,9 +1,7 @@
 package dev.hearsay.api.node;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.wire.Tags;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -17,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * there, so that tags are decoded once per change of a member. Immutable.
  */
 final class MemberView {
-    /** Most different sets of tags that members share. Bounded, because a sender can make their hash codes collide. */
-    private static final int MAX_SHARED_TAGS = 256;
-
     private final long version;
     private final Map<String, Shown> byName;
     private final List<ClusterMember> ordered;
@@ -40,25 +35,16 @@ final class MemberView {
         List<Member> members = snapshot.members();
         Map<String, Shown> byName = new HashMap<>(members.size() * 2);
         List<ClusterMember> ordered = new ArrayList<>(members.size());
-        Map<Bytes, Map<String, String>> decoded = new HashMap<>();
         for (Member member : members) {
             Shown known = before == null ? null : before.byName.get(member.name());
             Shown shown = known != null && known.member.equals(member)
                     ? known
-                    : new Shown(member, ApiConversion.toApi(member, meta -> tags(meta, decoded)));
+                    : new Shown(member, ApiConversion.toApi(member));
             byName.put(member.name(), shown);
             ordered.add(shown.shown);
         }
         ordered.sort(Comparator.comparing(ClusterMember::name));
         return new MemberView(snapshot.version(), byName, List.copyOf(ordered));
-    }
-
-    /** Decoded tags are most of a member's memory, and many members have the same. */
-    private static Map<String, String> tags(Bytes meta, Map<Bytes, Map<String, String>> decoded) {
-        if (decoded.size() > MAX_SHARED_TAGS) {
-            decoded.clear();
-        }
-        return decoded.computeIfAbsent(meta, Tags::decode);
     }
 
     /** Everybody, ordered by name. */

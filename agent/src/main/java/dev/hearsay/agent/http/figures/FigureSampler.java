@@ -77,6 +77,8 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
     private Map<String, Long> before = Map.of();
     private List<Long> delaysBefore = List.of();
     private long beforeNanos;
+    private List<ClusterMember> countedMembers = List.of();
+    private FigureSample.MemberFigures memberFigures = count(countedMembers);
 
     /**
      * A sampler that has not begun.
@@ -180,9 +182,19 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
         listener.accept(sample);
     }
 
+    @SuppressWarnings("ReferenceEquality") // The cluster returns the same list until a member changes.
     private FigureSample.MemberFigures members() {
+        List<ClusterMember> members = cluster.members();
+        if (members != countedMembers) {
+            countedMembers = members;
+            memberFigures = count(members);
+        }
+        return memberFigures;
+    }
+
+    private static FigureSample.MemberFigures count(List<ClusterMember> members) {
         int[] count = new int[ClusterMember.Status.values().length];
-        cluster.members().forEach(member -> count[member.status().ordinal()]++);
+        members.forEach(member -> count[member.status().ordinal()]++);
         return new FigureSample.MemberFigures(
                 count[ClusterMember.Status.ALIVE.ordinal()],
                 count[ClusterMember.Status.SUSPECT.ordinal()],

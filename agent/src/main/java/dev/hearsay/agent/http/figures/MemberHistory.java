@@ -34,7 +34,7 @@ public final class MemberHistory implements Cluster.Listener {
 
     /** One member's events, the oldest first, and how many were forgotten. */
     private static final class Past {
-        private final Deque<Entry> entries = new ArrayDeque<>();
+        private final Deque<Entry> entries = new ArrayDeque<>(1);
         private long forgotten;
     }
 
