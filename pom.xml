@@ -70,6 +70,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- With =false on the command line, one build lists the warnings of all files instead of stopping at the first. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+    <string.concat>inline</string.concat>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -561,7 +562,7 @@
               <arg>-XDcompilePolicy=simple</arg>
               <arg>--should-stop=ifError=FLOW</arg>
               <!-- Concatenation by invokedynamic generates classes at run time, which a short command pays for at each start. -->
-              <arg>-XDstringConcat=inline</arg>
+              <arg>-XDstringConcat=${string.concat}</arg>
               <arg>${compiler.checks}</arg>
             </compilerArgs>
             <annotationProcessorPaths>

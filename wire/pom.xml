@@ -14,6 +14,8 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <!-- Allocates less for the message of each malformed part, of which a packet may have hundreds. -->
+    <string.concat>indyWithConstants</string.concat>
   </properties>
 
   <dependencies>
