@@ -14,6 +14,11 @@
 
   <!-- Selenium drives the installed Chromium, whereas Playwright needs its own browser and Node.js.
        Screenshots go to target/pictures. They are not compared, because fonts differ between machines. -->
+  <properties>
+    <!-- There is no jar to install. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

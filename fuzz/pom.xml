@@ -12,6 +12,11 @@
   <name>Hearsay fuzz targets</name>
   <description>Whatever arrives: fuzz targets for all decoders and for a whole node, and the inputs they once failed on.</description>
 
+  <properties>
+    <!-- There is no jar to install. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

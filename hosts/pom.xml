@@ -12,6 +12,11 @@
   <name>Hearsay on several hosts</name>
   <description>Tests that need several hosts: network namespaces of one machine, with real agents and programs in them.</description>
 
+  <properties>
+    <!-- There is no jar to install. -->
+    <maven.install.skip>true</maven.install.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -16,6 +16,8 @@
     <jar>${project.basedir}/../agent/target/hearsay.jar</jar>
     <made>${project.build.directory}/made</made>
     <deb.maintainer>The Hearsay project &lt;packages@hearsay.dev&gt;</deb.maintainer>
+    <!-- There is no jar to install. -->
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <dependencies>

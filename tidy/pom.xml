@@ -15,6 +15,8 @@
   <properties>
     <!-- Two JVMs: it is built last and alone, and some of its tests wait for other processes. -->
     <forkCount>2</forkCount>
+    <!-- There is no jar to install. -->
+    <maven.install.skip>true</maven.install.skip>
   </properties>
 
   <!-- All other modules, so that this one is built last and its tests see what they compiled. -->
