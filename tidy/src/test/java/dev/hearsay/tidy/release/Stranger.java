@@ -48,10 +48,9 @@ final class Stranger {
         Process process = start(folder, output, command);
         try {
             long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-            while (!wanted.test(lines(output))) {
-                assertTrue(
-                        process.isAlive() && System.nanoTime() - deadline < 0,
-                        () -> command + " prints:\n" + read(output));
+            // The output is read once more after the process has ended.
+            for (boolean alive = true; !wanted.test(lines(output)); alive = process.isAlive()) {
+                assertTrue(alive && System.nanoTime() - deadline < 0, () -> command + " prints:\n" + read(output));
                 process.waitFor(50, TimeUnit.MILLISECONDS);
             }
         } finally {
