@@ -75,7 +75,8 @@ public class ReadmeExamplesTest {
     void the_examples_print_what_the_page_shows(String page) throws Exception {
         int programs = 0;
         for (String section : Files.readString(ROOT.resolve(page)).split("(?m)^## ")) {
-            String program = program(section);
+            // Here the test ends the program.
+            String program = program(section.replaceAll(".*// runs until Ctrl-C\n", ""));
             if (!program.isEmpty()) {
                 run(page + ", '" + section.lines().findFirst().orElseThrow() + "'", program);
                 programs++;
