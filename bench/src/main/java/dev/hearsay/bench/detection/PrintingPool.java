@@ -45,9 +45,9 @@ class PrintingPool extends Pool {
             Process host = host(program.command(from, to));
             if (first == null) {
                 first = host.outputWriter(StandardCharsets.UTF_8);
-                // The others need a seed that is up.
-                views.await(Set.of("n1"), "n2", true, SEED_SECONDS);
             }
+            // One process after the other: members that starve while they start may expel each other.
+            views.await(Set.of("n1"), "n" + to, true, SEED_SECONDS);
         }
     }
 
