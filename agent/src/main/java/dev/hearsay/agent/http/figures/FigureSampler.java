@@ -132,8 +132,11 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
     }
 
     @Override
-    public synchronized void onEvent(MemberEvent event) {
-        heard.merge(event.kind(), 1, Integer::sum);
+    public void onEvent(MemberEvent event) {
+        // Its own lock: a sample calls the cluster, which may be waiting for this listener.
+        synchronized (heard) {
+            heard.merge(event.kind(), 1, Integer::sum);
+        }
     }
 
     /** From here on figures grow. */
@@ -161,7 +164,10 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
         List<Long> delays = delays();
         double seconds = (nanos - beforeNanos) / NANOS;
         Map<String, Integer> events = new TreeMap<>();
-        heard.forEach((kind, times) -> events.put(kind.name().toLowerCase(Locale.ROOT), times));
+        synchronized (heard) {
+            heard.forEach((kind, times) -> events.put(kind.name().toLowerCase(Locale.ROOT), times));
+            heard.clear();
+        }
         FigureSample sample = new FigureSample(
                 at.toString(),
                 rounded(seconds),
@@ -171,7 +177,6 @@ public final class FigureSampler implements Cluster.Listener, AutoCloseable {
                 rates(now, seconds),
                 events,
                 growth(delays));
-        heard.clear();
         before = now;
         delaysBefore = delays;
         beforeNanos = nanos;
