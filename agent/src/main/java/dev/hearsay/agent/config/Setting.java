@@ -139,6 +139,18 @@ public enum Setting {
                     "-probe-addr",
                     "HOST:PORT|off",
                     "Where to answer /livez, /readyz and /metrics, without a token, for Kubernetes and Prometheus.")),
+    CONSUL_ADDR(address("consul_addr", "off", 8500)
+            .orOff()
+            .flag("-consul-addr", "HOST:PORT|off", "Where to answer Consul's HTTP API, usually 127.0.0.1:8500.")),
+    DNS_ADDR(address("dns_addr", "off", 8600)
+            .orOff()
+            .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),
+    DATACENTER(text("datacenter", "dc1")
+            .as(Setting::datacenter)
+            .flag("-datacenter", "NAME", "The cluster's name in Consul's API and in DNS.")),
+    DNS_DOMAIN(text("domain", "consul")
+            .as(Setting::domain)
+            .flag("-domain", "NAME", "The DNS domain, as in web.service.consul.")),
     LOG_LEVEL(text("log_level", "info")
             .as(LogLevel::parse)
             .reloaded()
@@ -349,6 +361,23 @@ public enum Setting {
     private static String label(String text) {
         new WireConfig.Builder().label(text);
         return text;
+    }
+
+    /** One DNS label, in lower case. */
+    private static String datacenter(String text) {
+        if (!text.matches("[\\w-]{1,63}")) {
+            throw new IllegalArgumentException("write 1 to 63 letters, digits, - and _, as dc1");
+        }
+        return text.toLowerCase(Locale.ROOT);
+    }
+
+    /** In lower case and without a final dot. The limit leaves room for the labels before it. */
+    private static String domain(String text) {
+        if (text.length() > 100 || !text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?")) {
+            throw new IllegalArgumentException(
+                    "write a domain of at most 100 characters, as consul or example.internal");
+        }
+        return text.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);
     }
 
     /** A host and a port, both written. */

@@ -97,6 +97,11 @@ final class SettingsBuilder {
         mistakes.check(this::keys, Setting.ENCRYPT, Setting.KEYRING_FILE);
         mistakes.check(() -> resolve(Setting.RPC_ADDR), Setting.RPC_ADDR);
         mistakes.check(this::http, Setting.HTTP_ADDR, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE);
+        for (Setting listener : List.of(Setting.CONSUL_ADDR, Setting.DNS_ADDR)) {
+            if (settings.has(listener)) {
+                mistakes.check(() -> resolve(listener), listener);
+            }
+        }
         mistakes.check(this::mdns, Setting.DISCOVER, Setting.MDNS_IFACE);
         mistakes.refuse();
         if (settings.on(Setting.REJOIN) && !settings.has(Setting.SNAPSHOT)) {
