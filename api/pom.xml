@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.state</internal.packages>
+    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.service,dev.hearsay.api.node.state</internal.packages>
   </properties>
 
   <dependencies>
@@ -61,7 +61,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.api</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.api</Public-Packages>
+              <Public-Packages>dev.hearsay.api,dev.hearsay.api.service</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>

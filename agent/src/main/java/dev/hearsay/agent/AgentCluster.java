@@ -1,5 +1,6 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.api.service.Services;
 import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -51,6 +52,11 @@ final class AgentCluster implements Cluster {
             throw new UncheckedIOException(
                     "The tags are changed, but will be lost: Failed to write tags file: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public Services services() {
+        return node.services();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
@@ -236,6 +237,15 @@ public interface Cluster extends AutoCloseable {
      * @throws IllegalStateException on bare memberlist
      */
     State state();
+
+    /**
+     * Returns the services that the members offer.
+     *
+     * @throws IllegalStateException on bare memberlist
+     */
+    default Services services() {
+        throw new UnsupportedOperationException("this cluster has no services");
+    }
 
     /**
      * Completes with the network coordinate of a member, as the member told it when it last answered a ping of this

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.NodeCluster;
@@ -148,6 +149,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     @Override
     protected final CompletableFuture<List<Address>> resolve(Seed seed) {
         return resolver.resolve(seed).thenCompose(address::towards);
+    }
+
+    @Override
+    protected final CheckRunner checkRunner() {
+        return (target, timeout) -> CompletableFuture.failedFuture(new UnsupportedOperationException(target.type()));
     }
 
     @Override

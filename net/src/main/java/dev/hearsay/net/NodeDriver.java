@@ -250,6 +250,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     @Override
+    public @Nullable Member member(String name) {
+        return table.find(name);
+    }
+
+    @Override
     public void publish() {
         if (stopped) {
             return;

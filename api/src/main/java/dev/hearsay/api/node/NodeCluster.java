@@ -2,6 +2,10 @@ package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.service.Services;
+import dev.hearsay.api.node.service.CheckRunner;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
@@ -68,6 +72,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     private volatile @Nullable MemberView view;
 
+    /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
+    private volatile @Nullable NodeServices services;
+
     /**
      * What a node is made of.
      *
@@ -101,6 +108,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** The addresses of a seed, at least one; completes on any thread, exceptionally with {@link Seed.Unresolved} if there are none. */
     protected abstract CompletableFuture<List<Address>> resolve(Seed seed);
+
+    /** Makes what runs the health checks. Called at most once, on any thread. */
+    protected abstract CheckRunner checkRunner();
 
     /** On the loop: the node says something, before the application hears of it. */
     protected void onSaid(Event event) {}
@@ -267,6 +277,27 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     @Override
+    public Services services() {
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no services on bare memberlist");
+        }
+        return nodeServices();
+    }
+
+    private NodeServices nodeServices() {
+        NodeServices made = services;
+        if (made != null) {
+            return made;
+        }
+        synchronized (setup) {
+            if (services == null) {
+                services = new NodeServices(this, checkRunner());
+            }
+            return services;
+        }
+    }
+
+    @Override
     public CompletableFuture<Optional<Coordinate>> coordinate(String member) {
         requireNonNull(member, "member is null");
         return ask((node, now) -> Optional.ofNullable(node.coordinate(member)));
@@ -309,7 +340,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return ask(Figures::phi);
     }
 
-    private <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
+    final <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
         CompletableFuture<T> result = promise();
         command(() -> driver.turn((node, now, out) -> complete(result, question.apply(node, now))));
         return result;
@@ -465,16 +496,28 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final class Host implements NodeHost {
         @Override
         public boolean onState(Event event) {
+            if (event instanceof Event.StateChanged change) {
+                Entry entry = change.after() == null ? change.before() : change.after();
+                if (entry != null && entry.id().kind() == StateKind.FACT) {
+                    nodeServices().onFact(entry.id());
+                }
+            }
             return state.on(event);
         }
 
         @Override
         public void onTurnEnd() {
             state.endTurn();
+            if (services != null) {
+                services.endTurn();
+            }
         }
 
         @Override
         public void onEvents(List<Event> events) {
+            if (services != null) {
+                services.onEvents(events);
+            }
             for (Event event : events) {
                 onSaid(event);
                 if (event instanceof Event.ReachChanged changed) {
@@ -500,6 +543,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
             promises.close();
+            if (services != null) {
+                services.stop();
+            }
             onStop().thenCombine(state.close(), (a, b) -> b)
                     .thenCompose(ignored -> onClosed())
                     .thenRun(() -> {

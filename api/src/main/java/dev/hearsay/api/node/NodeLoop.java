@@ -1,5 +1,6 @@
 package dev.hearsay.api.node;
 
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
@@ -68,6 +69,9 @@ public interface NodeLoop {
 
     /** Stops the node, once; {@link NodeHost#onStopped} follows. */
     void stop(@Nullable Throwable cause);
+
+    /** The member with this name as the node knows it at this moment, or null. */
+    @Nullable Member member(String name);
 
     /** The latest published state; any thread. */
     PublishedView snapshot();

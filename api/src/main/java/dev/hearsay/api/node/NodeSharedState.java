@@ -2,6 +2,7 @@ package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.NavigableMap;
 import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster.Listener;
 import dev.hearsay.api.Cluster.Subscription;
@@ -197,6 +198,11 @@ public final class NodeSharedState implements State {
             }
             said.clear();
         }
+    }
+
+    /** All entries, with the changes of this turn. */
+    NavigableMap<EntryId, Entry> entries() {
+        return entries.current();
     }
 
     // ---- on any thread

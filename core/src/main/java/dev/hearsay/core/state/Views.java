@@ -22,15 +22,22 @@ public final class Views {
     public static SortedMap<Bytes, Bytes> facts(NavigableMap<EntryId, Entry> entries, String member, long wallMillis) {
         SortedMap<Bytes, Bytes> facts = sorted();
         Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
-        if (boot == null || !boot.holds(wallMillis)) {
-            return facts;
-        }
         for (Entry entry : collection(entries, StateKind.FACT, member)) {
-            if (entry.id().key().length() > 0 && entry.writer() == boot.writer() && entry.holds(wallMillis)) {
+            if (entry.id().key().length() > 0 && counts(entry, boot, wallMillis)) {
                 facts.put(entry.id().key(), entry.value());
             }
         }
         return facts;
+    }
+
+    /** One of {@link #facts}; null if there is none. */
+    public static @Nullable Bytes fact(NavigableMap<EntryId, Entry> entries, String member, Bytes key, long wallMillis) {
+        Entry entry = entries.get(EntryId.first(StateKind.FACT, member, key));
+        return entry != null && counts(entry, entries.get(EntryId.first(StateKind.FACT, member)), wallMillis) ? entry.value() : null;
+    }
+
+    private static boolean counts(Entry fact, @Nullable Entry boot, long wallMillis) {
+        return boot != null && boot.holds(wallMillis) && fact.writer() == boot.writer() && fact.holds(wallMillis);
     }
 
     /** The value of a key of a map; null if there is none. */

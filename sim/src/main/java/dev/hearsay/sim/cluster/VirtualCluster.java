@@ -2,6 +2,8 @@ package dev.hearsay.sim.cluster;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.node.service.CheckRunner;
+import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
@@ -125,6 +127,12 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
             return CompletableFuture.failedFuture(new Seed.Unresolved(seed, "unknown host"));
         }
         return CompletableFuture.completedFuture(List.of(known));
+    }
+
+    @Override
+    protected CheckRunner checkRunner() {
+        return (target, timeout) -> CompletableFuture.completedFuture(
+                new CheckRunner.Result(HealthStatus.PASSING, target.type() + " checks are not run in virtual time"));
     }
 
     @Override

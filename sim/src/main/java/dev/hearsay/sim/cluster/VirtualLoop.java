@@ -128,6 +128,11 @@ final class VirtualLoop implements NodeLoop {
     }
 
     @Override
+    public @Nullable Member member(String name) {
+        return table.find(name);
+    }
+
+    @Override
     public void publish() {
         publishSnapshot();
         if (!events.isEmpty()) {

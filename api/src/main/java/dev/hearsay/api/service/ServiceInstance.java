@@ -1,0 +1,57 @@
+package dev.hearsay.api.service;
+
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A service on one member, as this node sees it. Immutable.
+ *
+ * @param service what the member has registered
+ * @param member the member's name
+ * @param memberAddress the member's IP address
+ * @param memberTags the member's tags
+ * @param checks {@linkplain Services#memberChecks those of the member}, then those of the service. Each has the output of its last change
+ *     of status
+ */
+public record ServiceInstance(
+        Service service, String member, String memberAddress, Map<String, String> memberTags, List<CheckState> checks) {
+
+    /** Returns the host to call: the service's address, or else the member's. */
+    public String host() {
+        return service.address().isEmpty() ? memberAddress : service.address();
+    }
+
+    /** Returns the port to call. */
+    public int port() {
+        return service.port();
+    }
+
+    /** Returns host and port for a URL: {@code 10.0.0.1:8080} or {@code [fd00::1]:8080}. */
+    public String authority() {
+        return (host().contains(":") ? "[" + host() + "]" : host()) + ":" + port();
+    }
+
+    /** Returns the worst status of its checks. */
+    public HealthStatus status() {
+        HealthStatus worst = HealthStatus.PASSING;
+        for (CheckState check : checks) {
+            worst = check.status().compareTo(worst) > 0 ? check.status() : worst;
+        }
+        return worst;
+    }
+
+    /** Returns the weight for its status; 0 if it is critical. */
+    public int weight() {
+        return switch (status()) {
+            case PASSING -> service.weights().passing();
+            case WARNING -> service.weights().warning();
+            case CRITICAL -> 0;
+        };
+    }
+
+    /** Returns a text for people: {@code web on shop-1 at 10.0.0.1:8080, passing}. */
+    @Override
+    public String toString() {
+        return service.id() + " on " + member + " at " + authority() + ", " + status().text();
+    }
+}

@@ -1,0 +1,123 @@
+package dev.hearsay.api.service;
+
+import java.util.Arrays;
+import dev.hearsay.api.Cluster;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The services of all members. Every member holds the whole catalog, so a look-up reads memory. A service ends when its member fails or
+ * leaves, and returns if the same process comes back.
+ *
+ * <pre>{@code
+ * Services services = cluster.services();
+ * services.register(Service.of("web", 8080), Check.http("http://localhost:8080/health"));
+ * services.roundRobin("orders").ifPresent(instance -> System.out.println(instance.authority()));
+ * }</pre>
+ *
+ * <p>Any thread may call any method, and none blocks. Returned collections are immutable. Names match in any letter case.
+ *
+ * <p>The future of a change completes when this member's look-ups show it. It fails with {@link IllegalArgumentException} above a limit or
+ * for a check that the node cannot run. It fails with {@link IllegalStateException} if the node is closed, or if shared state is off or
+ * full. A change that fails has no effect.
+ */
+public interface Services {
+    /** In place of a service's id: the member itself, and thereby all its services. */
+    String WHOLE_MEMBER = "";
+
+    /** The most services of one member. */
+    int MAX_SERVICES = 1000;
+
+    /** The most checks of one member and all its services. */
+    int MAX_CHECKS = 2000;
+
+    // ---- find
+
+    /** Returns the names of all services that have an instance, healthy or not, in alphabetical order. */
+    List<String> names();
+
+    /** Returns the instances that are not critical, ordered by member and id. The list is the same object until the service changes. */
+    List<ServiceInstance> instances(String name);
+
+    /** Returns the instances as {@link #instances} does, including the critical ones. */
+    List<ServiceInstance> allInstances(String name);
+
+    /** Returns all instances on a member, ordered by id. */
+    List<ServiceInstance> instancesOn(String member);
+
+    /** Returns the checks of a member as a whole, {@link CheckState#MEMBER_HEALTH} first. An unknown member has none. */
+    List<CheckState> memberChecks(String member);
+
+    /** Picks an instance at random, in proportion to its {@linkplain ServiceInstance#weight weight}. Empty if none has a weight above 0. */
+    Optional<ServiceInstance> random(String name);
+
+    /** Picks the instances in turn, in proportion to their weights. Empty if none has a weight above 0. */
+    Optional<ServiceInstance> roundRobin(String name);
+
+    /**
+     * Picks the instance with the shortest estimated round trip, among those with a weight above 0. This member comes first, and members
+     * without a {@linkplain dev.hearsay.api.Cluster#coordinate coordinate} come last.
+     */
+    CompletableFuture<Optional<ServiceInstance>> nearest(String name);
+
+    /**
+     * Calls the listener with the present {@link #instances}, and again whenever they change. Calls come one at a time on the application's
+     * executor. A slow listener skips lists, but always gets the latest.
+     */
+    Cluster.Subscription watch(String name, Consumer<? super List<ServiceInstance>> listener);
+
+    /**
+     * Calls the listener after every change of the catalog from now on, with the lower-case names of the changed services. A slow listener
+     * gets several changes in one call. The set is empty if only the checks of a member without services have changed.
+     */
+    Cluster.Subscription watchAll(Consumer<? super Set<String>> listener);
+
+    // ---- offer
+
+    /**
+     * Offers a service. It replaces this member's service with the same id, and that service's checks. A check with the same id and target
+     * keeps its status, and maintenance goes on.
+     */
+    CompletableFuture<Void> register(Registration registration);
+
+    /** Offers a service; see {@link #register(Registration)}. Without checks it passes as long as its member lives. */
+    default CompletableFuture<Void> register(Service service, Check... checks) {
+        return register(new Registration(service, Arrays.asList(checks)));
+    }
+
+    /** Withdraws a service of this member, and its checks. Completes with whether it was registered. */
+    CompletableFuture<Boolean> deregister(String serviceId);
+
+    /**
+     * Adds a check to a service or to the {@link #WHOLE_MEMBER}, in place of its check with the same id. The check needs an id or a name,
+     * and each is the default of the other. Fails with {@link java.util.NoSuchElementException} if this member has no such service.
+     */
+    CompletableFuture<Void> addCheck(String serviceId, Check check);
+
+    /** Removes a check of this member. Completes with whether it was registered. */
+    CompletableFuture<Boolean> removeCheck(String checkId);
+
+    /**
+     * Sets the status of a TTL check, and restarts its time to live. Fails with {@link java.util.NoSuchElementException} if this member has
+     * no such check, and with {@link IllegalArgumentException} if the check has another type.
+     */
+    CompletableFuture<Void> report(String checkId, HealthStatus status, String output);
+
+    /**
+     * Makes a service or the {@link #WHOLE_MEMBER} critical until {@link #endMaintenance}. Fails with
+     * {@link java.util.NoSuchElementException} if this member has no such service.
+     */
+    CompletableFuture<Void> beginMaintenance(String serviceId, String reason);
+
+    /** Ends maintenance, if there is any. Fails as {@link #beginMaintenance} does. */
+    CompletableFuture<Void> endMaintenance(String serviceId);
+
+    /** Returns this member's services with the definitions of their checks, ordered by id. */
+    List<Registration> registrations();
+
+    /** Returns all checks of this member and its services with their latest output, including maintenance. */
+    List<CheckState> localChecks();
+}

@@ -1,0 +1,5 @@
+/** Service discovery: which member offers what, where, and whether it is healthy. Start with {@link dev.hearsay.api.service.Services}. */
+@NullMarked
+package dev.hearsay.api.service;
+
+import org.jspecify.annotations.NullMarked;
