@@ -1,6 +1,7 @@
 package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
 import java.util.concurrent.atomic.AtomicLong;
@@ -65,6 +66,10 @@ final class NodeServices implements Services {
     /** On the loop: publishes what has changed. */
     void endTurn() {
         catalog.refresh(cluster.shared().entries());
+        Member self = cluster.driver.member(cluster.name());
+        if (self != null) {
+            registry.onIncarnation(self.incarnation());
+        }
     }
 
     /** On the loop: the node has stopped. */

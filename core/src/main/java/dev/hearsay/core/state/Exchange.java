@@ -163,8 +163,15 @@ final class Exchange {
 
     /** The ack of that member had that sum. */
     void onHint(Member from, long sum, long now, Outbox out) {
-        if (pace.onHint(sum, now) && open == null) {
-            begin(from, now, out);
+        if (pace.onHint(sum, now)) {
+            compareWith(from, now, out);
+        }
+    }
+
+    /** Begins an exchange with that member, unless one is under way. */
+    void compareWith(Member member, long now, Outbox out) {
+        if (open == null) {
+            begin(member, now, out);
         }
     }
 

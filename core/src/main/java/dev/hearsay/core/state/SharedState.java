@@ -235,6 +235,14 @@ public final class SharedState {
         }
     }
 
+    /** Compares with the member at that address without waiting for the next tick, if it takes part. */
+    public void compareWith(Address address, long now, Outbox out) {
+        Member member = config.enabled() ? partners.at(address) : null;
+        if (member != null) {
+            exchange.compareWith(member, now, out);
+        }
+    }
+
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
         for (StateFrame.Pushed pushed : news.entries()) {
             receive(from, pushed.entry(), pushed.hops(), now, out);

@@ -149,7 +149,7 @@ class ServicesTest {
         assertEquals("é".repeat(254) + "...", check().output());
         assertEquals("later", at(1).localChecks().get(0).output());
         pool.run(ofSeconds(2));
-        assertEquals("3", pool.cluster(1).state().stats().get("writes"), "process, registration, status");
+        assertEquals("4", pool.cluster(1).state().stats().get("writes"), "process, incarnation, registration, status");
     }
 
     @Test

@@ -98,6 +98,8 @@ public final class Catalog {
         String serviceId = ServiceFact.serviceId(id.key());
         if (serviceId != null) {
             stale(id.collection()).add(serviceId);
+        } else if (id.key().equals(ServiceFact.INCARNATION)) {
+            stale(id.collection());
         } else if (id.key().length() == 0) {
             // It says which process's facts count.
             stale(id.collection()).addAll(serviceIds(id.collection(), entries));
@@ -137,6 +139,9 @@ public final class Catalog {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
         Host host = host(member, entries);
+        if (before == null && host == null) {
+            return false;
+        }
         boolean otherHost = before == null || !before.host.equals(host);
         if (otherHost) {
             ids.addAll(instances.keySet());
@@ -174,7 +179,7 @@ public final class Catalog {
     /** Returns null if the member's facts do not count. */
     private @Nullable Host host(String name, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(name);
-        if (known == null || !known.state().live()) {
+        if (known == null || !known.state().live() || !(providers.containsKey(name) || confirmed(known, entries))) {
             return null;
         }
         ClusterMember member = ApiConversion.toApi(known);
@@ -184,6 +189,16 @@ public final class Catalog {
         }
         ServiceFact own = fact(name, Services.WHOLE_MEMBER, entries);
         return new Host(known.address().host(), member.tags(), concat(List.of(health(member)), own == null ? List.of() : own.checks()));
+    }
+
+    /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
+    private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
+        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, loop.wallMillis());
+        try {
+            return value != null && Long.parseLong(value.text()) >= member.incarnation();
+        } catch (NumberFormatException malformed) {
+            return false;
+        }
     }
 
     private static @Nullable ServiceInstance instance(String member, Host host, @Nullable ServiceFact fact) {

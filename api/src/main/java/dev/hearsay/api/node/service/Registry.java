@@ -69,6 +69,7 @@ public final class Registry {
     private final RunningCheck.Owner owner = new CheckOwner();
     private final Map<String, RunningCheck> checks = new LinkedHashMap<>();
     private final Set<String> unannounced = new HashSet<>();
+    private long confirmed = -1;
     private volatile TreePMap<String, Offer> offers = TreePMap.empty();
 
     /** Makes an empty registry. */
@@ -152,6 +153,13 @@ public final class Registry {
     /** Any thread. */
     public List<CheckState> checks() {
         return offers.values().stream().flatMap(offer -> offer.states(RunningCheck::latest).stream()).toList();
+    }
+
+    /** Confirms the services under a new incarnation. Members that took this one for failed wait for that. */
+    public void onIncarnation(long incarnation) {
+        if (incarnation != confirmed && !offers.isEmpty() && unannounced.add(Services.WHOLE_MEMBER)) {
+            loop.execute(() -> announceOrRetry(Services.WHOLE_MEMBER));
+        }
     }
 
     /** The node has stopped. */
@@ -238,6 +246,11 @@ public final class Registry {
         List<RuntimeException> refusal = new ArrayList<>();
         loop.turn((node, now, out) -> {
             try {
+                long incarnation = node.self().incarnation();
+                if (incarnation != confirmed) {
+                    node.state().write(new Write.Fact(ServiceFact.INCARNATION, Bytes.of(Long.toString(incarnation))), now, out);
+                    confirmed = incarnation;
+                }
                 node.state().write(fact, now, out);
                 accepted.run();
             } catch (IllegalArgumentException | IllegalStateException e) {

@@ -21,6 +21,9 @@ import java.util.TreeMap;
  * @param checks as of their last change of status
  */
 record ServiceFact(@Nullable Service service, List<CheckState> checks) {
+    /** The key of the fact with which a member confirms its services: its incarnation, in decimal digits. */
+    static final Bytes INCARNATION = Bytes.of("hearsay.services");
+
     private static final String PREFIX = "hearsay.service/";
     private static final int VERSION = 1;
 
