@@ -174,6 +174,10 @@ final class JoinRun {
         long[] number = new long[1];
         number[0] = loop.join(address, replay, outcome -> {
             attempts.remove(number[0]);
+            if (outcome.members() > 1) {
+                // An application looks up services right after its join. Only the seed is sure to know this node yet.
+                loop.execute(() -> loop.turn((node, now, out) -> node.state().compareWith(address, now, out)));
+            }
             onOutcome.accept(outcome);
         });
         attempts.add(number[0]);
