@@ -1,6 +1,5 @@
 package dev.hearsay.agent;
 
-import dev.hearsay.api.service.Services;
 import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -12,6 +11,7 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.node.NodeCluster;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.wire.WireConfig;

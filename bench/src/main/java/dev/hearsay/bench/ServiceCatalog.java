@@ -1,19 +1,18 @@
 package dev.hearsay.bench;
 
-import java.util.Arrays;
-import dev.hearsay.api.service.Check;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.core.Config;
-import java.util.concurrent.CountDownLatch;
-import java.time.Duration;
+import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import java.util.function.Predicate;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Services among members in one JVM over loopback: how fast a registration spreads, and what a full catalog costs. */
 public final class ServiceCatalog {
@@ -31,8 +30,10 @@ public final class ServiceCatalog {
             if (Double.isNaN(pool.converge(120))) {
                 throw new IllegalStateException("the members did not find each other");
             }
-            List<Services> members = pool.nodes().stream().map(Cluster::services).toList();
-            String[] names = IntStream.range(0, NAMES).mapToObj(i -> "service-" + i).toArray(String[]::new);
+            List<Services> members =
+                    pool.nodes().stream().map(Cluster::services).toList();
+            String[] names =
+                    IntStream.range(0, NAMES).mapToObj(i -> "service-" + i).toArray(String[]::new);
             long heap = Machine.heapUsed();
             long start = System.nanoTime();
             for (int i = 0; i < NAMES; i++) {
@@ -52,8 +53,14 @@ public final class ServiceCatalog {
             Services reader = members.get(0);
             report.line("visible_at_all_median", millis[SAMPLES / 2], "ms")
                     .line("visible_at_all_worst", millis[SAMPLES - 1], "ms")
-                    .line("look_up", nanos(names, name -> !reader.instances(name).isEmpty()), "ns")
-                    .line("round_robin", nanos(names, name -> reader.roundRobin(name).isPresent()), "ns")
+                    .line(
+                            "look_up",
+                            nanos(names, name -> !reader.instances(name).isEmpty()),
+                            "ns")
+                    .line(
+                            "round_robin",
+                            nanos(names, name -> reader.roundRobin(name).isPresent()),
+                            "ns")
                     .print();
         }
     }
@@ -71,7 +78,10 @@ public final class ServiceCatalog {
         Check check = Check.ttl(Duration.ofHours(1)).withInitialStatus(HealthStatus.PASSING);
         long start = System.nanoTime();
         for (int i = from; i < to; i++) {
-            Service service = Service.of(name, 8080).withId(name + "-" + i).withTags("v1", "primary").withMeta(Map.of("zone", "eu-west-1a"));
+            Service service = Service.of(name, 8080)
+                    .withId(name + "-" + i)
+                    .withTags("v1", "primary")
+                    .withMeta(Map.of("zone", "eu-west-1a"));
             var unused = members.get(i % members.size()).register(service, check);
         }
         if (!seen.await(60, TimeUnit.SECONDS)) {

@@ -1,12 +1,12 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.NodeHost;
 import dev.hearsay.api.node.NodeSetup;
 import dev.hearsay.api.node.Seed;
+import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;

@@ -1,18 +1,18 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.hearsay.api.service.Check;
-import dev.hearsay.api.Cluster;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import dev.hearsay.Hearsay;
-import dev.hearsay.api.service.Service;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.Service;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 
 class CheckThresholdsTest {
     @Test
@@ -33,7 +33,9 @@ class CheckThresholdsTest {
                 exchange.close();
             });
             server.start();
-            Check check = Check.http("http://localhost:" + server.getAddress().getPort()).withInterval(Duration.ofMillis(100)).withThresholds(2, 3);
+            Check check = Check.http("http://localhost:" + server.getAddress().getPort())
+                    .withInterval(Duration.ofMillis(100))
+                    .withThresholds(2, 3);
             cluster.services().register(Service.of("web", 80), check).get();
             assertEquals("---++++++--", done.get(60, TimeUnit.SECONDS));
         } finally {

@@ -2,10 +2,6 @@ package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.service.Services;
-import dev.hearsay.api.node.service.CheckRunner;
-import dev.hearsay.core.state.Entry;
-import dev.hearsay.core.state.StateKind;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
@@ -15,13 +11,17 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;

@@ -1,10 +1,10 @@
 package dev.hearsay.api.node;
 
-import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.WireConfig;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;

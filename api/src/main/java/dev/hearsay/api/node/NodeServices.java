@@ -1,37 +1,38 @@
 package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
-import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.Event;
-import dev.hearsay.core.state.EntryId;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.hearsay.api.node.service.Catalog;
-import dev.hearsay.api.service.Check;
-import dev.hearsay.api.node.service.CheckRunner;
-import dev.hearsay.api.service.CheckState;
+
 import dev.hearsay.api.Cluster;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import dev.hearsay.core.coordinate.Coordinate;
-import java.util.concurrent.CopyOnWriteArrayList;
-import dev.hearsay.api.service.HealthStatus;
-import java.util.List;
+import dev.hearsay.api.node.service.Catalog;
+import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.service.Listing;
-import java.util.NoSuchElementException;
-import dev.hearsay.core.Node;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.hearsay.core.Prng;
-import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.node.service.Registry;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Node;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.EntryId;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
 final class NodeServices implements Services {
@@ -44,7 +45,8 @@ final class NodeServices implements Services {
     NodeServices(NodeCluster<?> cluster, CheckRunner runner) {
         this.cluster = cluster;
         this.catalog = new Catalog(cluster.driver, names -> watches.forEach(watch -> watch.offer(names)));
-        this.registry = new Registry(cluster.driver, runner, cluster.shared().config().maxValueBytes());
+        this.registry =
+                new Registry(cluster.driver, runner, cluster.shared().config().maxValueBytes());
         this.draws = new AtomicLong(Prng.mix(cluster.name().hashCode() ^ cluster.driver.nanoTime()));
     }
 
@@ -103,7 +105,9 @@ final class NodeServices implements Services {
 
     @Override
     public List<CheckState> memberChecks(String member) {
-        return cluster.member(requireNonNull(member, "member is null")).map(catalog::checks).orElse(List.of());
+        return cluster.member(requireNonNull(member, "member is null"))
+                .map(catalog::checks)
+                .orElse(List.of());
     }
 
     @Override
@@ -241,7 +245,12 @@ final class NodeServices implements Services {
         Watch(@Nullable String only, Consumer<? super Set<String>> listener) {
             this.only = only;
             this.queue = new ListenerQueue<>(
-                    cause -> take().ifPresent(listener), cause -> 1, 1, cluster.callbacks(), new AtomicLong(), () -> watches.remove(this));
+                    cause -> take().ifPresent(listener),
+                    cause -> 1,
+                    1,
+                    cluster.callbacks(),
+                    new AtomicLong(),
+                    () -> watches.remove(this));
         }
 
         void offer(Set<String> names) {
@@ -257,7 +266,8 @@ final class NodeServices implements Services {
         }
 
         private synchronized Optional<Set<String>> take() {
-            Optional<Set<String>> names = changed ? Optional.of(Collections.unmodifiableSet(pending)) : Optional.empty();
+            Optional<Set<String>> names =
+                    changed ? Optional.of(Collections.unmodifiableSet(pending)) : Optional.empty();
             pending = new TreeSet<>();
             changed = false;
             return names;

@@ -2,7 +2,6 @@ package dev.hearsay.api.node;
 
 import static java.util.Objects.requireNonNull;
 
-import java.util.NavigableMap;
 import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster.Listener;
 import dev.hearsay.api.Cluster.Subscription;
@@ -39,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;

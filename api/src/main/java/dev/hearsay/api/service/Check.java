@@ -1,10 +1,11 @@
 package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
-import java.util.Arrays;
-import java.time.Duration;
-import java.util.Map;
+
 import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
 
 /**
  * A health check, which the member runs beside its service. Immutable. Start with {@link #http}, {@link #tcp}, {@link #grpc}, {@link #ttl},
@@ -97,12 +98,14 @@ public record Check(
 
     /** Returns a copy that has this status until its first result. */
     public Check withInitialStatus(HealthStatus status) {
-        return with(new Policy(status, policy.successBeforePassing, policy.failuresBeforeCritical, policy.deregisterAfter));
+        return with(
+                new Policy(status, policy.successBeforePassing, policy.failuresBeforeCritical, policy.deregisterAfter));
     }
 
     /** Returns a copy that needs so many results in a row to change its status. */
     public Check withThresholds(int successBeforePassing, int failuresBeforeCritical) {
-        return with(new Policy(policy.initialStatus, successBeforePassing, failuresBeforeCritical, policy.deregisterAfter));
+        return with(
+                new Policy(policy.initialStatus, successBeforePassing, failuresBeforeCritical, policy.deregisterAfter));
     }
 
     /** Returns a copy that deregisters its service when it has been critical for this long. */
@@ -123,7 +126,10 @@ public record Check(
      * @param deregisterAfter how long the status may be critical before the service is deregistered; at most 30 days, zero for no limit
      */
     public record Policy(
-            HealthStatus initialStatus, int successBeforePassing, int failuresBeforeCritical, Duration deregisterAfter) {
+            HealthStatus initialStatus,
+            int successBeforePassing,
+            int failuresBeforeCritical,
+            Duration deregisterAfter) {
         /** Critical at first. Each result counts at once, and the service stays registered. */
         public static final Policy DEFAULT = new Policy(HealthStatus.CRITICAL, 1, 1, Duration.ZERO);
 

@@ -1,7 +1,7 @@
 package dev.hearsay.api.service;
 
-import java.util.Arrays;
 import dev.hearsay.core.Bytes;
+import java.util.Arrays;
 
 /**
  * What a check says. Immutable.

@@ -1,13 +1,14 @@
 package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
+
+import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.TreeMap;
-import java.net.URI;
+import java.util.regex.Pattern;
 
 /** What a {@link Check} looks at. It never leaves its member. Immutable. A wrong value throws {@link IllegalArgumentException}. */
 public sealed interface CheckTarget {
@@ -38,11 +39,17 @@ public sealed interface CheckTarget {
         /** Checks the values and copies the headers. */
         public Http {
             String scheme = requireNonNull(uri, "uri is null").getScheme();
-            if (!("http".equalsIgnoreCase(scheme) || "https".equalsIgnoreCase(scheme)) || uri.getRawAuthority() == null) {
-                throw new IllegalArgumentException("check URL is '" + uri + "': must look like http://localhost:8080/health");
+            if (!("http".equalsIgnoreCase(scheme) || "https".equalsIgnoreCase(scheme))
+                    || uri.getRawAuthority() == null) {
+                throw new IllegalArgumentException(
+                        "check URL is '" + uri + "': must look like http://localhost:8080/health");
             }
             method = token("check method", method).toUpperCase(Locale.ROOT);
-            Require.range("number of check headers", requireNonNull(headers, "headers is null").size(), 0, 64);
+            Require.range(
+                    "number of check headers",
+                    requireNonNull(headers, "headers is null").size(),
+                    0,
+                    64);
             Map<String, List<String>> copy = new TreeMap<>();
             headers.forEach((name, values) -> {
                 copy.put(token("check header", name), List.copyOf(values));

@@ -1,6 +1,7 @@
 package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,8 @@ public record Registration(Service service, List<Check> checks) {
      */
     public Registration {
         requireNonNull(service, "service is null");
-        Require.range("number of checks", requireNonNull(checks, "checks is null").size(), 0, MAX_CHECKS);
+        Require.range(
+                "number of checks", requireNonNull(checks, "checks is null").size(), 0, MAX_CHECKS);
         Map<String, Check> named = new LinkedHashMap<>();
         for (Check given : checks) {
             Check check = requireNonNull(given, "one of the checks is null");

@@ -1,6 +1,7 @@
 package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
 import java.util.Locale;
@@ -8,7 +9,8 @@ import java.util.regex.Pattern;
 
 /** The rules that several values share. A message names field, value and rule. */
 final class Require {
-    private static final Pattern HOST = Pattern.compile("[\\w.-]+|[\\p{XDigit}.]*:[\\p{XDigit}.]*:[\\p{XDigit}.:]*(%[\\w.-]+)?");
+    private static final Pattern HOST =
+            Pattern.compile("[\\w.-]+|[\\p{XDigit}.]*:[\\p{XDigit}.]*:[\\p{XDigit}.:]*(%[\\w.-]+)?");
 
     private Require() {}
 
@@ -32,7 +34,8 @@ final class Require {
     static void text(String what, String value, int mostBytes) {
         Bytes utf8 = Bytes.of(requireNonNull(value, () -> what + " is null"));
         if (utf8.length() > mostBytes) {
-            throw new IllegalArgumentException(what + " has " + utf8.length() + " bytes: must have at most " + mostBytes);
+            throw new IllegalArgumentException(
+                    what + " has " + utf8.length() + " bytes: must have at most " + mostBytes);
         }
         if (!utf8.text().equals(value)) {
             throw new IllegalArgumentException(what + " has half a surrogate pair: must be Unicode text");

@@ -1,6 +1,7 @@
 package dev.hearsay.api.service;
 
 import static java.util.Objects.requireNonNull;
+
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -19,7 +20,13 @@ import java.util.TreeMap;
  * @param weights its share of the calls
  */
 public record Service(
-        String id, String name, String address, int port, List<String> tags, Map<String, String> meta, Weights weights) {
+        String id,
+        String name,
+        String address,
+        int port,
+        List<String> tags,
+        Map<String, String> meta,
+        Weights weights) {
 
     /** Checks the values and copies the collections. */
     public Service {
@@ -30,7 +37,8 @@ public record Service(
         Require.range("number of tags", requireNonNull(tags, "tags is null").size(), 0, 256);
         tags.forEach(tag -> Require.text("a tag", tag, 1024));
         tags = List.copyOf(tags);
-        Require.range("number of meta keys", requireNonNull(meta, "meta is null").size(), 0, 64);
+        Require.range(
+                "number of meta keys", requireNonNull(meta, "meta is null").size(), 0, 64);
         meta.forEach((key, value) -> {
             Require.name("a meta key", key, 128);
             Require.text("the value of meta key '" + key + "'", value, 512);

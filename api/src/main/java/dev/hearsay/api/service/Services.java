@@ -1,12 +1,12 @@
 package dev.hearsay.api.service;
 
-import java.util.Arrays;
 import dev.hearsay.api.Cluster;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * The services of all members. Every member holds the whole catalog, so a look-up reads memory. A service ends when its member fails or

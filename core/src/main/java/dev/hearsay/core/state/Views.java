@@ -31,9 +31,12 @@ public final class Views {
     }
 
     /** One of {@link #facts}; null if there is none. */
-    public static @Nullable Bytes fact(NavigableMap<EntryId, Entry> entries, String member, Bytes key, long wallMillis) {
+    public static @Nullable Bytes fact(
+            NavigableMap<EntryId, Entry> entries, String member, Bytes key, long wallMillis) {
         Entry entry = entries.get(EntryId.first(StateKind.FACT, member, key));
-        return entry != null && counts(entry, entries.get(EntryId.first(StateKind.FACT, member)), wallMillis) ? entry.value() : null;
+        return entry != null && counts(entry, entries.get(EntryId.first(StateKind.FACT, member)), wallMillis)
+                ? entry.value()
+                : null;
     }
 
     private static boolean counts(Entry fact, @Nullable Entry boot, long wallMillis) {

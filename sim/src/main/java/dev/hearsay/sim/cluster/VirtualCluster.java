@@ -2,8 +2,6 @@ package dev.hearsay.sim.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.service.CheckRunner;
-import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
@@ -13,7 +11,9 @@ import dev.hearsay.api.node.NodeHost;
 import dev.hearsay.api.node.NodeSetup;
 import dev.hearsay.api.node.Seed;
 import dev.hearsay.api.node.WatchedTable;
+import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
+import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.DenseMemberTable;

@@ -1,45 +1,47 @@
 package dev.hearsay.sim.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.ArrayList;
-import dev.hearsay.api.service.Check;
-import dev.hearsay.api.service.CheckState;
-import dev.hearsay.api.Cluster;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.List;
-import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.Optional;
-import java.util.Random;
-import dev.hearsay.api.service.Registration;
-import dev.hearsay.api.Seeds;
-import dev.hearsay.api.service.Service;
-import dev.hearsay.api.service.ServiceInstance;
-import dev.hearsay.api.service.Services;
-import java.util.Set;
-import dev.hearsay.sim.junit.SimulatedTest;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import java.util.TreeMap;
-
 import static dev.hearsay.api.service.HealthStatus.CRITICAL;
 import static dev.hearsay.api.service.HealthStatus.PASSING;
 import static dev.hearsay.api.service.HealthStatus.WARNING;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
-import java.util.stream.Stream;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.Registration;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.sim.junit.SimulatedTest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Services in virtual time. Members offer them, and n0 looks them up. */
 class ServicesTest {
     private static final Service WEB = Service.of("web", 8080);
 
-    private final SimulatedClusters pool = SimulatedClusters.of(4).seed(1).together().start();
+    private final SimulatedClusters pool =
+            SimulatedClusters.of(4).seed(1).together().start();
 
     private Services at(int member) {
         return pool.cluster(member).services();
@@ -53,7 +55,8 @@ class ServicesTest {
     }
 
     private String refusal(Class<? extends Throwable> type, CompletableFuture<?> change) {
-        return assertInstanceOf(type, spread(change.handle((value, failure) -> failure))).getMessage();
+        return assertInstanceOf(type, spread(change.handle((value, failure) -> failure)))
+                .getMessage();
     }
 
     private List<String> healthy() {
@@ -66,7 +69,12 @@ class ServicesTest {
 
     @Test
     void othersSeeARegistrationWholeAndInAnyLetterCase() {
-        Service service = Service.of("Web", 443).withId("wéb/1").withAddress("[fd00::1]").withTags("v1", "").withMeta(Map.of("zone", "東")).withWeights(65_535, 0);
+        Service service = Service.of("Web", 443)
+                .withId("wéb/1")
+                .withAddress("[fd00::1]")
+                .withTags("v1", "")
+                .withMeta(Map.of("zone", "東"))
+                .withWeights(65_535, 0);
         spread(at(1).register(service));
         assertEquals(service, at(0).instances("WEB").get(0).service());
         assertEquals("[fd00::1]:443", at(0).instancesOn("n1").get(0).authority());
@@ -110,9 +118,11 @@ class ServicesTest {
     void aMemberThatLeavesOrRestartsGetsNoMoreCalls() {
         spread(at(1).register(WEB));
         spread(at(2).register(WEB));
-        var unused = CompletableFuture.allOf(pool.cluster(1).leave(), pool.cluster(2).announceRestart(ofSeconds(30)));
+        var unused =
+                CompletableFuture.allOf(pool.cluster(1).leave(), pool.cluster(2).announceRestart(ofSeconds(30)));
         pool.run(ofMillis(100));
-        pool.clusters().forEach(member -> assertEquals(List.of(), member.services().instances("web"), member.toString()));
+        pool.clusters()
+                .forEach(member -> assertEquals(List.of(), member.services().instances("web"), member.toString()));
     }
 
     @Test
@@ -166,7 +176,9 @@ class ServicesTest {
     @Test
     void aCheckOfTheMemberCountsForAllItsServices() {
         spread(at(1).addCheck(Services.WHOLE_MEMBER, Check.ttl(ofSeconds(60)).withName("disk")));
-        assertEquals(List.of("serfHealth", "disk"), at(0).memberChecks("n1").stream().map(CheckState::id).toList());
+        assertEquals(
+                List.of("serfHealth", "disk"),
+                at(0).memberChecks("n1").stream().map(CheckState::id).toList());
         spread(at(1).register(WEB));
         assertEquals(List.of(), healthy());
         assertTrue(spread(at(1).removeCheck("disk")));
@@ -187,7 +199,9 @@ class ServicesTest {
 
     private static Map<String, Integer> picks(int count, Supplier<Optional<ServiceInstance>> pick) {
         Map<String, Integer> counts = new TreeMap<>();
-        Stream.generate(pick).limit(count).forEach(each -> counts.merge(each.orElseThrow().member(), 1, Integer::sum));
+        Stream.generate(pick)
+                .limit(count)
+                .forEach(each -> counts.merge(each.orElseThrow().member(), 1, Integer::sum));
         return counts;
     }
 
@@ -196,7 +210,8 @@ class ServicesTest {
         IntStream.of(1, 2, 3).forEach(member -> spread(at(member).register(WEB)));
         pool.run(ofSeconds(60));
         Optional<String> expected = Stream.of("n1", "n2", "n3")
-                .min(Comparator.comparing(name -> pool.await(pool.cluster(0).roundTrip("n0", name), ofSeconds(1)).orElseThrow()));
+                .min(Comparator.comparing(name -> pool.await(pool.cluster(0).roundTrip("n0", name), ofSeconds(1))
+                        .orElseThrow()));
         assertEquals(expected, spread(at(0).nearest("web")).map(ServiceInstance::member));
         assertEquals("n3", spread(at(3).nearest("web")).orElseThrow().member());
     }
@@ -221,9 +236,15 @@ class ServicesTest {
         Check tcp = Check.tcp("localhost", 80).withId("port");
         spread(at(1).register(WEB, tcp));
         List<Registration> before = at(1).registrations();
-        assertEquals("check id 'port' belongs to service 'web': choose another", refusal(IllegalArgumentException.class, at(1).register(Service.of("db", 1), tcp)));
-        assertEquals("check 'port' has the type tcp: only a TTL check takes reports", refusal(IllegalArgumentException.class, at(1).report("port", PASSING, "")));
-        assertEquals("this member has no service with the id 'db'", refusal(NoSuchElementException.class, at(1).beginMaintenance("db", "")));
+        assertEquals(
+                "check id 'port' belongs to service 'web': choose another",
+                refusal(IllegalArgumentException.class, at(1).register(Service.of("db", 1), tcp)));
+        assertEquals(
+                "check 'port' has the type tcp: only a TTL check takes reports",
+                refusal(IllegalArgumentException.class, at(1).report("port", PASSING, "")));
+        assertEquals(
+                "this member has no service with the id 'db'",
+                refusal(NoSuchElementException.class, at(1).beginMaintenance("db", "")));
         Service huge = WEB.withTags(Collections.nCopies(100, "x".repeat(1000)).toArray(String[]::new));
         assertTrue(refusal(IllegalArgumentException.class, at(1).register(huge)).contains("at most 65536"));
         assertEquals(before, at(1).registrations());
@@ -243,13 +264,21 @@ class ServicesTest {
                 case 1 -> clusters.isolate(member);
                 case 2 -> clusters.heal();
                 case 3, 4 -> clusters.await(services.deregister(id), ofSeconds(1));
-                default -> clusters.await(services.register(Service.of("web", step).withId(id)), ofSeconds(1));
+                default ->
+                    clusters.await(services.register(Service.of("web", step).withId(id)), ofSeconds(1));
             }
             clusters.run(ofMillis(random.nextInt(2000)));
         }
-        List<Service> registered = clusters.clusters().stream().flatMap(member -> member.services().registrations().stream()).map(Registration::service).toList();
-        clusters.heal().await(
-                () -> clusters.clusters().stream().allMatch(member -> registered.equals(member.services().instances("web").stream().map(ServiceInstance::service).toList())),
-                ofSeconds(600));
+        List<Service> registered = clusters.clusters().stream()
+                .flatMap(member -> member.services().registrations().stream())
+                .map(Registration::service)
+                .toList();
+        clusters.heal()
+                .await(
+                        () -> clusters.clusters().stream()
+                                .allMatch(member -> registered.equals(member.services().instances("web").stream()
+                                        .map(ServiceInstance::service)
+                                        .toList())),
+                        Duration.ofMinutes(10));
     }
 }

@@ -1,37 +1,37 @@
 package dev.hearsay.api.node.service;
 
-import java.util.function.BiFunction;
-import java.util.stream.Stream;
-import dev.hearsay.wire.Capability;
-import dev.hearsay.api.node.ApiConversion;
-import dev.hearsay.core.Bytes;
-import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.ClusterMember;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import dev.hearsay.core.state.Entry;
-import dev.hearsay.core.state.EntryId;
-import dev.hearsay.api.service.HealthStatus;
-import java.util.List;
-import java.util.Locale;
+import dev.hearsay.api.node.ApiConversion;
 import dev.hearsay.api.node.LogLimit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import dev.hearsay.core.membership.Member;
-import java.util.NavigableMap;
 import dev.hearsay.api.node.NodeLoop;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.hearsay.core.Prng;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
-import java.util.Set;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
-import java.util.TreeMap;
-import org.pcollections.TreePMap;
-import java.util.TreeSet;
 import dev.hearsay.core.state.Views;
+import dev.hearsay.wire.Capability;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The services of all members: their facts, joined with the member list and indexed by name. The loop marks what has changed and calls
@@ -135,7 +135,8 @@ public final class Catalog {
     }
 
     /** Returns whether the member as a whole has changed. */
-    private boolean refresh(String member, Set<String> ids, NavigableMap<EntryId, Entry> entries, Map<String, Listing> changed) {
+    private boolean refresh(
+            String member, Set<String> ids, NavigableMap<EntryId, Entry> entries, Map<String, Listing> changed) {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
         Host host = host(member, entries);
@@ -172,7 +173,8 @@ public final class Catalog {
         if (instance != null) {
             String name = fold(instance.service().name());
             Listing listing = changed.containsKey(name) ? changed.get(name) : listings.get(name);
-            changed.put(name, change.apply(listing == null ? new Listing(Prng.mix(loop.nanoTime())) : listing, instance));
+            changed.put(
+                    name, change.apply(listing == null ? new Listing(Prng.mix(loop.nanoTime())) : listing, instance));
         }
     }
 
@@ -188,7 +190,10 @@ public final class Catalog {
             return null;
         }
         ServiceFact own = fact(name, Services.WHOLE_MEMBER, entries);
-        return new Host(known.address().host(), member.tags(), concat(List.of(health(member)), own == null ? List.of() : own.checks()));
+        return new Host(
+                known.address().host(),
+                member.tags(),
+                concat(List.of(health(member)), own == null ? List.of() : own.checks()));
     }
 
     /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
@@ -204,11 +209,14 @@ public final class Catalog {
     private static @Nullable ServiceInstance instance(String member, Host host, @Nullable ServiceFact fact) {
         return fact == null || fact.service() == null
                 ? null
-                : new ServiceInstance(fact.service(), member, host.address, host.tags, concat(host.checks, fact.checks()));
+                : new ServiceInstance(
+                        fact.service(), member, host.address, host.tags, concat(host.checks, fact.checks()));
     }
 
     private static List<CheckState> concat(List<CheckState> first, List<CheckState> second) {
-        return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     private static CheckState health(ClusterMember member) {
@@ -238,7 +246,10 @@ public final class Catalog {
         Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), loop.wallMillis());
         ServiceFact fact = value == null ? null : ServiceFact.decode(serviceId, value);
         if (value != null && fact == null && malformedLines.pass(loop.nanoTime())) {
-            log.warn("a service of member '{}' is left out: it is malformed, or from a later release{}", member, malformedLines.takeHeldBack());
+            log.warn(
+                    "a service of member '{}' is left out: it is malformed, or from a later release{}",
+                    member,
+                    malformedLines.takeHeldBack());
         }
         return fact;
     }

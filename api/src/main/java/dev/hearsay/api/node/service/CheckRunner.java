@@ -1,9 +1,9 @@
 package dev.hearsay.api.node.service;
 
 import dev.hearsay.api.service.CheckTarget;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import dev.hearsay.api.service.HealthStatus;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** Runs the checks that need a network or a process. Each driver has its own. Called on the node's loop, so it must not block. */
 @FunctionalInterface

@@ -1,11 +1,11 @@
 package dev.hearsay.api.node.service;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.hearsay.api.service.HealthStatus;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import dev.hearsay.api.service.ServiceInstance;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
 /**
@@ -17,7 +17,8 @@ public final class Listing {
 
     /** {@code ends} has the running sum of the healthy instances' weights. */
     @SuppressWarnings("ArrayRecordComponent") // Private, and never compared.
-    private record Lists(List<ServiceInstance> all, List<ServiceInstance> healthy, long[] ends, long total, long stride) {}
+    private record Lists(
+            List<ServiceInstance> all, List<ServiceInstance> healthy, long[] ends, long total, long stride) {}
 
     private final TreePMap<String, ServiceInstance> instances;
 
@@ -97,8 +98,11 @@ public final class Listing {
     private synchronized Lists makeLists() {
         if (lists == null) {
             List<ServiceInstance> all = List.copyOf(instances.values());
-            List<ServiceInstance> healthy = all.stream().filter(each -> each.status() != HealthStatus.CRITICAL).toList();
-            long unit = Math.max(1, healthy.stream().mapToLong(ServiceInstance::weight).reduce(0, Listing::gcd));
+            List<ServiceInstance> healthy = all.stream()
+                    .filter(each -> each.status() != HealthStatus.CRITICAL)
+                    .toList();
+            long unit = Math.max(
+                    1, healthy.stream().mapToLong(ServiceInstance::weight).reduce(0, Listing::gcd));
             long[] ends = new long[healthy.size()];
             long total = 0;
             for (int i = 0; i < ends.length; i++) {

@@ -1,27 +1,27 @@
 package dev.hearsay.api.node.service;
 
-import java.util.ArrayList;
-import dev.hearsay.core.Bytes;
+import dev.hearsay.api.node.NodeLoop;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
-import java.util.Collection;
-import java.util.function.Function;
-import java.util.HashSet;
 import dev.hearsay.api.service.HealthStatus;
-import java.util.LinkedHashMap;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
-import java.util.NoSuchElementException;
-import dev.hearsay.api.node.NodeLoop;
-import org.jspecify.annotations.Nullable;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
-import java.util.Set;
-import org.pcollections.TreePMap;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Write;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * This member's own services and checks. Each service is one fact, so the others never see a service without its checks. On the loop,
@@ -35,7 +35,10 @@ public final class Registry {
     private static final int MAINTENANCE_BYTES = 1024;
 
     /** A service, or with {@code service} null the member as a whole. {@code maintenance} is the reason, or null. */
-    private record Offer(@Nullable Service service, List<RunningCheck> checks, @Nullable String maintenance) {
+    private record Offer(
+            @Nullable Service service,
+            List<RunningCheck> checks,
+            @Nullable String maintenance) {
         static final Offer NONE = new Offer(null, List.of(), null);
 
         List<Check> definitions() {
@@ -82,7 +85,8 @@ public final class Registry {
     public void register(Registration registration) {
         String id = registration.service().id();
         if (!offers.containsKey(id) && offers.minus(Services.WHOLE_MEMBER).size() >= Services.MAX_SERVICES) {
-            throw new IllegalArgumentException("this member has " + Services.MAX_SERVICES + " services: there may be no more");
+            throw new IllegalArgumentException(
+                    "this member has " + Services.MAX_SERVICES + " services: there may be no more");
         }
         define(id, registration.service(), registration.checks());
     }
@@ -108,7 +112,8 @@ public final class Registry {
         offer.definitions().forEach(check -> all.put(check.id(), check));
         all.put(id, given.withId(id).withName(given.name().isEmpty() ? id : given.name()));
         if (all.size() > Registration.MAX_CHECKS) {
-            throw new IllegalArgumentException(subject(serviceId) + " has " + Registration.MAX_CHECKS + " checks: there may be no more");
+            throw new IllegalArgumentException(
+                    subject(serviceId) + " has " + Registration.MAX_CHECKS + " checks: there may be no more");
         }
         define(serviceId, offer.service, all.values());
     }
@@ -120,7 +125,8 @@ public final class Registry {
         }
         String serviceId = check.latest().serviceId();
         Offer offer = offer(serviceId);
-        List<RunningCheck> rest = offer.checks.stream().filter(each -> each != check).toList();
+        List<RunningCheck> rest =
+                offer.checks.stream().filter(each -> each != check).toList();
         replace(serviceId, new Offer(offer.service, rest, offer.maintenance));
         return true;
     }
@@ -152,7 +158,9 @@ public final class Registry {
 
     /** Any thread. */
     public List<CheckState> checks() {
-        return offers.values().stream().flatMap(offer -> offer.states(RunningCheck::latest).stream()).toList();
+        return offers.values().stream()
+                .flatMap(offer -> offer.states(RunningCheck::latest).stream())
+                .toList();
     }
 
     /** Confirms the services under a new incarnation. Members that took this one for failed wait for that. */
@@ -185,17 +193,21 @@ public final class Registry {
     private void define(String serviceId, @Nullable Service service, Collection<Check> definitions) {
         Offer before = offer(serviceId);
         if (checks.size() - before.checks.size() + definitions.size() > Services.MAX_CHECKS) {
-            throw new IllegalArgumentException("this member would have more than " + Services.MAX_CHECKS + " checks: remove some");
+            throw new IllegalArgumentException(
+                    "this member would have more than " + Services.MAX_CHECKS + " checks: remove some");
         }
-        List<RunningCheck> running = definitions.stream().map(check -> running(serviceId, check)).toList();
+        List<RunningCheck> running =
+                definitions.stream().map(check -> running(serviceId, check)).toList();
         // A status must never be refused later because of its output.
         int longest = new Offer(service, running, null).fact().length() + MAINTENANCE_BYTES;
         for (RunningCheck check : running) {
-            longest += CheckState.MAX_OUTPUT_BYTES - Bytes.of(check.announced().output()).length();
+            longest += CheckState.MAX_OUTPUT_BYTES
+                    - Bytes.of(check.announced().output()).length();
         }
         if (longest > maxFactBytes) {
-            throw new IllegalArgumentException(subject(serviceId) + " needs " + longest
-                    + " bytes with tags, metadata and checks: must be at most " + maxFactBytes + " (maxValueBytes of the shared state)");
+            throw new IllegalArgumentException(
+                    subject(serviceId) + " needs " + longest + " bytes with tags, metadata and checks: must be at most "
+                            + maxFactBytes + " (maxValueBytes of the shared state)");
         }
         replace(serviceId, new Offer(service, running, before.maintenance));
     }
@@ -203,8 +215,8 @@ public final class Registry {
     private RunningCheck running(String serviceId, Check check) {
         RunningCheck former = checks.get(check.id());
         if (former != null && !former.latest().serviceId().equals(serviceId)) {
-            throw new IllegalArgumentException(
-                    "check id '" + check.id() + "' belongs to " + subject(former.latest().serviceId()) + ": choose another");
+            throw new IllegalArgumentException("check id '" + check.id() + "' belongs to "
+                    + subject(former.latest().serviceId()) + ": choose another");
         }
         if (former != null && former.check().equals(check)) {
             return former;
@@ -248,7 +260,11 @@ public final class Registry {
             try {
                 long incarnation = node.self().incarnation();
                 if (incarnation != confirmed) {
-                    node.state().write(new Write.Fact(ServiceFact.INCARNATION, Bytes.of(Long.toString(incarnation))), now, out);
+                    node.state()
+                            .write(
+                                    new Write.Fact(ServiceFact.INCARNATION, Bytes.of(Long.toString(incarnation))),
+                                    now,
+                                    out);
                     confirmed = incarnation;
                 }
                 node.state().write(fact, now, out);
@@ -265,7 +281,9 @@ public final class Registry {
     /** Tells the others of a change that has no caller who could try again. */
     private void announce(String serviceId) {
         if (unannounced.add(serviceId) && !announceOrRetry(serviceId)) {
-            log.warn("shared state is full or overrun: the others will hear late that {} has changed", subject(serviceId));
+            log.warn(
+                    "shared state is full or overrun: the others will hear late that {} has changed",
+                    subject(serviceId));
         }
     }
 
@@ -285,14 +303,21 @@ public final class Registry {
             if (state.status() == HealthStatus.PASSING) {
                 log.info("check '{}' is passing", state.id());
             } else {
-                log.warn("check '{}' is {}: {}", state.id(), state.status().text(), state.output().replaceAll("\\p{Cc}+", " "));
+                log.warn(
+                        "check '{}' is {}: {}",
+                        state.id(),
+                        state.status().text(),
+                        state.output().replaceAll("\\p{Cc}+", " "));
             }
             announce(state.serviceId());
         }
 
         @Override
         public void criticalTooLong(CheckState state) {
-            log.warn("service '{}' is deregistered: check '{}' was critical for too long", state.serviceId(), state.id());
+            log.warn(
+                    "service '{}' is deregistered: check '{}' was critical for too long",
+                    state.serviceId(),
+                    state.id());
             commit(state.serviceId(), Offer.NONE);
             announce(state.serviceId());
         }

@@ -1,12 +1,12 @@
 package dev.hearsay.api.node.service;
 
+import dev.hearsay.api.node.NodeLoop;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.CheckTarget;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
 import dev.hearsay.api.service.HealthStatus;
-import dev.hearsay.api.node.NodeLoop;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 
 /** One registered check: its timers, and the status that its results add up to. On the loop, except for {@link #latest}. */
 final class RunningCheck {
@@ -16,8 +16,6 @@ final class RunningCheck {
 
         void criticalTooLong(CheckState state);
     }
-
-    private static final Runnable NOTHING = () -> {};
 
     private final Check check;
     private final NodeLoop loop;
@@ -32,8 +30,8 @@ final class RunningCheck {
     private int streak;
 
     private boolean stopped;
-    private Runnable cancelNext = NOTHING;
-    private Runnable cancelDeregistration = NOTHING;
+    private Runnable cancelNext = () -> {};
+    private Runnable cancelDeregistration = () -> {};
 
     RunningCheck(String serviceId, Check check, NodeLoop loop, CheckRunner runner, Owner owner) {
         this.check = check;
@@ -83,8 +81,8 @@ final class RunningCheck {
 
     void report(HealthStatus status, String output) {
         if (!ttl()) {
-            throw new IllegalArgumentException(
-                    "check '" + check.id() + "' has the type " + check.target().type() + ": only a TTL check takes reports");
+            throw new IllegalArgumentException("check '" + check.id() + "' has the type "
+                    + check.target().type() + ": only a TTL check takes reports");
         }
         cancelNext.run();
         awaitReport();
@@ -96,7 +94,9 @@ final class RunningCheck {
     }
 
     private void awaitReport() {
-        cancelNext = loop.schedule(() -> set(HealthStatus.CRITICAL, "TTL expired"), check.interval().toNanos());
+        cancelNext = loop.schedule(
+                () -> set(HealthStatus.CRITICAL, "TTL expired"),
+                check.interval().toNanos());
     }
 
     private void run() {
@@ -108,7 +108,8 @@ final class RunningCheck {
             return;
         }
         cancelNext = () -> running.cancel(true);
-        var unused = running.exceptionally(RunningCheck::failed).thenAccept(result -> loop.execute(() -> onResult(result)));
+        var unused =
+                running.exceptionally(RunningCheck::failed).thenAccept(result -> loop.execute(() -> onResult(result)));
     }
 
     private static CheckRunner.Result failed(Throwable failure) {
@@ -121,7 +122,9 @@ final class RunningCheck {
         }
         cancelNext = loop.schedule(this::run, check.interval().toNanos());
         boolean failure = result.status() == HealthStatus.CRITICAL;
-        int needed = failure ? check.policy().failuresBeforeCritical() : check.policy().successBeforePassing();
+        int needed = failure
+                ? check.policy().failuresBeforeCritical()
+                : check.policy().successBeforePassing();
         if (failure == (latest.status() == HealthStatus.CRITICAL) || ++streak >= needed) {
             streak = 0;
             set(result.status(), result.output());
@@ -151,6 +154,7 @@ final class RunningCheck {
     }
 
     private CheckState state(String serviceId, HealthStatus status, String output) {
-        return new CheckState(check.id(), check.name(), serviceId, check.target().type(), status, check.notes(), output);
+        return new CheckState(
+                check.id(), check.name(), serviceId, check.target().type(), status, check.notes(), output);
     }
 }

@@ -1,18 +1,18 @@
 package dev.hearsay.api.node.service;
 
-import java.util.ArrayList;
-import java.nio.BufferUnderflowException;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import dev.hearsay.core.Bytes;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.core.Bytes;
+import java.io.ByteArrayOutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a member tells the others about one service, or about itself as a whole. docs/wire.md has the format.
@@ -84,7 +84,8 @@ record ServiceFact(@Nullable Service service, List<CheckState> checks) {
                 return null;
             }
             for (int i = 0; i < count; i++) {
-                checks.add(new CheckState(text(in), text(in), serviceId, text(in), HealthStatus.of(text(in)), text(in), text(in)));
+                checks.add(new CheckState(
+                        text(in), text(in), serviceId, text(in), HealthStatus.of(text(in)), text(in), text(in)));
             }
             return new ServiceFact(service, List.copyOf(checks));
         } catch (BufferUnderflowException | IllegalArgumentException malformed) {

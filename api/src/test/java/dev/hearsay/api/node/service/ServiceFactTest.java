@@ -1,14 +1,15 @@
 package dev.hearsay.api.node.service;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import java.util.Arrays;
-import dev.hearsay.core.Bytes;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.core.Bytes;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import dev.hearsay.api.service.Service;
 import org.junit.jupiter.api.Test;
 
 class ServiceFactTest {
