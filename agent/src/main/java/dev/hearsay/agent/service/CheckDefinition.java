@@ -1,0 +1,11 @@
+package dev.hearsay.agent.service;
+
+import dev.hearsay.api.service.Check;
+
+/**
+ * A check that is defined apart from its service.
+ *
+ * @param serviceId the id of its service, or {@link dev.hearsay.api.service.Services#WHOLE_MEMBER}
+ * @param check with an id and a name
+ */
+public record CheckDefinition(String serviceId, Check check) {}

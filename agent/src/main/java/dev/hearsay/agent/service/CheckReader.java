@@ -1,0 +1,210 @@
+package dev.hearsay.agent.service;
+
+import dev.hearsay.agent.HostPort;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.CheckTarget;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Service;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Reads one check in Consul's form. Every mistake is a {@link DefinitionException}. */
+final class CheckReader {
+    /** Consul's default for scripts. */
+    private static final Duration SCRIPT_TIMEOUT = Duration.ofSeconds(30);
+
+    private static final String OTHER_TYPE = "use an http, tcp, grpc, ttl or args check";
+    private static final List<String> KNOWN = List.of(
+            "id",
+            "check_id",
+            "name",
+            "notes",
+            "service_id",
+            "status",
+            "interval",
+            "timeout",
+            "ttl",
+            "http",
+            "method",
+            "header",
+            "body",
+            "disable_redirects",
+            "tls_skip_verify",
+            "tcp",
+            "grpc",
+            "grpc_use_tls",
+            "args",
+            "script_args",
+            "success_before_passing",
+            "failures_before_critical",
+            "deregister_critical_service_after");
+    private static final List<String> HARMLESS =
+            List.of("token", "shell", "output_max_size", "failures_before_warning");
+    private static final Map<String, String> UNSUPPORTED = Map.of(
+            "script",
+            "write args, as [\"sh\", \"-c\", \"COMMAND\"]",
+            "docker_container_id",
+            "write args, as [\"docker\", \"exec\", \"CONTAINER\", \"COMMAND\"]",
+            "tls_server_name",
+            "use that name in the check's address",
+            "tcp_use_tls",
+            "use an http check with https, or plain tcp",
+            "alias_node",
+            OTHER_TYPE,
+            "alias_service",
+            OTHER_TYPE,
+            "udp",
+            OTHER_TYPE,
+            "h2ping",
+            OTHER_TYPE,
+            "os_service",
+            OTHER_TYPE);
+
+    private final Fields fields;
+
+    CheckReader(Fields fields) {
+        this.fields = fields;
+    }
+
+    /** Reads a check within the definition of this service. */
+    Check inside(Service service) {
+        if (fields.strict()
+                && fields.isSet("service_id")
+                && !fields.text("service_id").equals(service.id())) {
+            throw fields.mistake("service_id", "the check stands in service '" + service.id() + "': remove the field");
+        }
+        // Consul's HTTP API takes only CheckID here, so clients that send ID report to the default id.
+        return check(fields.strict() ? fields.either("id", "check_id") : "check_id");
+    }
+
+    /** Reads a check that names its service. Its id and its name are each other's default. */
+    CheckDefinition standalone() {
+        Check check = check(fields.either("id", "check_id"));
+        String id = check.id().isEmpty() ? check.name() : check.id();
+        if (id.isEmpty()) {
+            throw fields.mistake("Missing check name");
+        }
+        String serviceId = fields.text("service_id");
+        if (serviceId.isEmpty() && !check.policy().deregisterAfter().isZero()) {
+            throw fields.mistake("deregister_critical_service_after", "the check has no service: add service_id");
+        }
+        return new CheckDefinition(
+                serviceId,
+                fields.at("name", () -> check.withId(id).withName(check.name().isEmpty() ? id : check.name())));
+    }
+
+    private Check check(String idField) {
+        fields.refuseOthers(KNOWN, HARMLESS, UNSUPPORTED);
+        String type = type();
+        Check check = timed(Check.of(fields.at(type, () -> target(type))));
+        check = fields.apply(check, idField, (c, field) -> c.withId(fields.text(field)));
+        check = fields.apply(check, "name", (c, field) -> c.withName(fields.text(field)));
+        check = fields.apply(check, "notes", (c, field) -> c.withNotes(fields.text(field)));
+        check = fields.apply(
+                check,
+                "status",
+                (c, field) -> fields.isSet(field) ? c.withInitialStatus(HealthStatus.of(fields.text(field))) : c);
+        check = fields.apply(check, "success_before_passing", (c, field) -> c.withThresholds(threshold(field), 1));
+        check = fields.apply(
+                check,
+                "failures_before_critical",
+                (c, field) -> c.withThresholds(c.policy().successBeforePassing(), threshold(field)));
+        return fields.apply(
+                check, "deregister_critical_service_after", (c, field) -> c.withDeregisterAfter(fields.time(field)));
+    }
+
+    /** To Consul, 0 and 1 both mean the first result. */
+    private int threshold(String field) {
+        int results = fields.number(field, 0);
+        return results == 0 ? 1 : results;
+    }
+
+    /** The field that says what to look at. */
+    private String type() {
+        List<String> types = Stream.of("http", "tcp", "grpc", fields.either("args", "script_args"), "ttl")
+                .filter(field -> field.equals("ttl") ? !fields.time(field).isZero() : fields.isSet(field))
+                .toList();
+        if (types.isEmpty()) {
+            throw fields.mistake("a check needs one of http, tcp, grpc, ttl and args");
+        }
+        String type = types.get(0);
+        if (types.size() > 1) {
+            throw fields.mistake(types.get(1), "the check also has " + type + ": write a check for each");
+        }
+        refuseUnless(type.equals("http"), "an http check", "method", "header", "body", "disable_redirects");
+        refuseUnless(type.equals("grpc"), "a grpc check", "grpc_use_tls");
+        refuseUnless(type.equals("http") || type.equals("grpc"), "an http or grpc check", "tls_skip_verify");
+        refuseUnless(
+                !type.equals("ttl"),
+                "a check with an interval",
+                "timeout",
+                "success_before_passing",
+                "failures_before_critical");
+        return type;
+    }
+
+    private void refuseUnless(boolean fits, String owner, String... names) {
+        for (String name : names) {
+            if (!fits && fields.strict() && fields.isSet(name)) {
+                throw fields.mistake(name, "it belongs to " + owner + ": remove it");
+            }
+        }
+    }
+
+    private Check timed(Check check) {
+        Duration interval = fields.time("interval");
+        if (check.target() instanceof CheckTarget.Ttl) {
+            if (!interval.isZero()) {
+                throw fields.mistake("interval", "a ttl check has no interval: remove it");
+            }
+            return fields.at("ttl", () -> check.withInterval(fields.time("ttl")));
+        }
+        if (interval.isZero()) {
+            throw fields.mistake("the check needs an interval, as \"10s\"");
+        }
+        Check repeated = fields.at("interval", () -> check.withInterval(interval));
+        Duration timeout = fields.time("timeout");
+        Duration usual = check.target() instanceof CheckTarget.Script ? SCRIPT_TIMEOUT : check.timeout();
+        return fields.at("timeout", () -> repeated.withTimeout(timeout.isZero() ? usual : timeout));
+    }
+
+    private CheckTarget target(String type) {
+        return switch (type) {
+            case "ttl" -> new CheckTarget.Ttl();
+            case "http" ->
+                new CheckTarget.Http(
+                        URI.create(fields.text(type).strip()),
+                        fields.isSet("method") ? fields.text("method") : "GET",
+                        fields.listsByName("header"),
+                        fields.text("body"),
+                        fields.flag("tls_skip_verify"));
+            case "tcp" -> {
+                HostPort address = address(fields.text(type));
+                yield new CheckTarget.Tcp(address.host(), address.port());
+            }
+            case "grpc" -> {
+                String[] parts = fields.text(type).split("/", 2);
+                HostPort address = address(parts[0]);
+                yield new CheckTarget.Grpc(
+                        address.host(),
+                        address.port(),
+                        parts.length == 1 ? "" : parts[1],
+                        fields.flag("grpc_use_tls"),
+                        fields.flag("tls_skip_verify"));
+            }
+            default -> new CheckTarget.Script(fields.texts(type));
+        };
+    }
+
+    /** As in Go, {@code :8080} is on this machine. */
+    private static HostPort address(String text) {
+        HostPort address = HostPort.parse(text.strip(), 0);
+        if (address.port() == 0) {
+            throw new IllegalArgumentException("write host:port, as localhost:8080");
+        }
+        return address.host().isEmpty() ? new HostPort("localhost", address.port()) : address;
+    }
+}

@@ -1,0 +1,250 @@
+package dev.hearsay.agent.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hearsay.agent.GoDuration;
+import dev.hearsay.experiment.NearestWord;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The fields of one object in a definition. Names match without regard to letter case and underscores. As in Go, a missing or null field
+ * reads as the zero value of its type. Every mistake is a {@link DefinitionException}.
+ */
+final class Fields {
+    private static final int MAX_NAME_LENGTH = 255;
+
+    private final JsonNode object;
+    private final String path;
+    private final boolean strict;
+    private final Map<String, String> spellings = new LinkedHashMap<>();
+
+    Fields(JsonNode object, String path, boolean strict) {
+        if (!object.isObject() && !object.isMissingNode()) {
+            throw new DefinitionException(path, "expected an object, {\"field\": value, ...}");
+        }
+        this.object = object;
+        this.path = path;
+        this.strict = strict;
+        for (Map.Entry<String, JsonNode> field : object.properties()) {
+            String name = field.getKey();
+            if (name.length() > MAX_NAME_LENGTH) {
+                throw mistake("the name of a field has more than " + MAX_NAME_LENGTH + " characters");
+            }
+            String other = field.getValue().isNull() ? null : spellings.put(fold(name), name);
+            if (other != null && strict) {
+                throw mistake(name, "it is the same field as '" + other + "': remove one");
+            }
+        }
+    }
+
+    private static String fold(String name) {
+        return name.replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Refuses the fields that would otherwise be ignored.
+     *
+     * @param known those that the caller reads
+     * @param harmless Consul's fields that a lenient reader may ignore
+     * @param unsupported Consul's fields that change what a definition means, each with advice
+     */
+    void refuseOthers(List<String> known, List<String> harmless, Map<String, String> unsupported) {
+        unsupported.forEach((name, advice) -> {
+            if (isSet(name)) {
+                throw mistake(name, "it is not supported: " + advice);
+            }
+        });
+        if (!strict) {
+            return;
+        }
+        for (String name : harmless) {
+            if (isSet(name)) {
+                throw mistake(name, "it has no effect in Hearsay: remove it");
+            }
+        }
+        Set<String> all = Stream.of(known, harmless, unsupported.keySet())
+                .flatMap(Collection::stream)
+                .map(Fields::fold)
+                .collect(Collectors.toSet());
+        spellings.forEach((folded, name) -> {
+            if (!all.contains(folded)) {
+                String meant = NearestWord.word(name, known);
+                throw mistake(name, "there is no such field" + (meant.isEmpty() ? "" : "; is '" + meant + "' meant?"));
+            }
+        });
+    }
+
+    boolean strict() {
+        return strict;
+    }
+
+    /** Whether no field says anything. Clients send such objects in place of none. */
+    boolean isBlank() {
+        return spellings.keySet().stream().noneMatch(this::isSet);
+    }
+
+    /** Whether the field has a value other than the zero value. */
+    boolean isSet(String name) {
+        return isSet(value(name));
+    }
+
+    private static boolean isSet(JsonNode value) {
+        if (value.isObject()) {
+            // An inner object counts even if it is empty: {"sidecar_service": {}} asks for a proxy.
+            return value.properties().stream()
+                    .map(Map.Entry::getValue)
+                    .anyMatch(inner -> inner.isObject() || isSet(inner));
+        }
+        return value.isTextual() ? !value.asText().isEmpty() : !value.isEmpty() || value.asDouble() != 0;
+    }
+
+    /** Of two names for one field, the one in use. */
+    String either(String name, String alias) {
+        if (strict && isSet(name) && isSet(alias)) {
+            throw mistake(alias, "it is the same field as '" + name + "': remove one");
+        }
+        return isSet(name) || !isSet(alias) ? name : alias;
+    }
+
+    String text(String name) {
+        return text(value(name), path(name));
+    }
+
+    private static String text(JsonNode value, String path) {
+        if (value.isMissingNode() || value.isNull()) {
+            return "";
+        }
+        if (!value.isTextual()) {
+            throw new DefinitionException(path, "expected a text, in quotes");
+        }
+        return value.asText();
+    }
+
+    int number(String name, int missing) {
+        JsonNode value = value(name);
+        if (value.isMissingNode()) {
+            return missing;
+        }
+        if (!value.canConvertToExactIntegral()) {
+            throw mistake(name, "expected a whole number, without quotes");
+        }
+        if (!value.canConvertToInt()) {
+            throw mistake(name, "the number is out of range");
+        }
+        return value.intValue();
+    }
+
+    boolean flag(String name) {
+        JsonNode value = value(name);
+        if (!value.isMissingNode() && !value.isBoolean()) {
+            throw mistake(name, "expected true or false, without quotes");
+        }
+        return value.asBoolean();
+    }
+
+    Duration time(String name) {
+        JsonNode value = value(name);
+        if (!isSet(value)) {
+            return Duration.ZERO;
+        }
+        // Go's clients send nanoseconds. A person who writes 10 means something else.
+        if (!strict && value.canConvertToLong()) {
+            return Duration.ofNanos(value.longValue());
+        }
+        String text = value.asText().strip();
+        return GoDuration.isZero(text) ? Duration.ZERO : at(name, () -> GoDuration.parse(text));
+    }
+
+    List<String> texts(String name) {
+        return texts(value(name), path(name));
+    }
+
+    private static List<String> texts(JsonNode list, String path) {
+        if (!list.isMissingNode() && !list.isArray()) {
+            throw new DefinitionException(path, "expected a list of texts, as [\"one\", \"two\"]");
+        }
+        return IntStream.range(0, list.size())
+                .mapToObj(i -> text(list.get(i), path + "[" + i + "]"))
+                .toList();
+    }
+
+    Map<String, String> textsByName(String name) {
+        return byName(name, Fields::text);
+    }
+
+    /** A single text stands for a list of one. */
+    Map<String, List<String>> listsByName(String name) {
+        return byName(name, (value, at) -> value.isArray() ? texts(value, at) : List.of(text(value, at)));
+    }
+
+    private <T> Map<String, T> byName(String name, BiFunction<JsonNode, String, T> reader) {
+        JsonNode pairs = value(name);
+        if (!pairs.isObject() && isSet(pairs)) {
+            throw mistake(name, "expected texts by name, as {\"key\": \"value\"}");
+        }
+        Map<String, T> all = new LinkedHashMap<>();
+        pairs.properties()
+                .forEach(pair ->
+                        all.put(pair.getKey(), reader.apply(pair.getValue(), path(name) + "." + pair.getKey())));
+        return all;
+    }
+
+    Fields object(String name) {
+        return new Fields(value(name), path(name), strict);
+    }
+
+    /** A single object stands for a list of one. */
+    List<Fields> objects(String name) {
+        JsonNode list = value(name);
+        if (!list.isArray()) {
+            return list.isMissingNode() ? List.of() : List.of(object(name));
+        }
+        return IntStream.range(0, list.size())
+                .mapToObj(i -> new Fields(list.get(i), path(name) + "[" + i + "]", strict))
+                .toList();
+    }
+
+    /** Makes a value, and blames this field if that breaks a rule. */
+    <T> T at(String name, Supplier<T> maker) {
+        try {
+            return maker.get();
+        } catch (DefinitionException e) {
+            throw e;
+        } catch (IllegalArgumentException e) {
+            throw mistake(name, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Changes a value by this field, if it is present. */
+    <T> T apply(T value, String name, BiFunction<T, String, T> change) {
+        return value(name).isMissingNode() ? value : at(name, () -> change.apply(value, name));
+    }
+
+    DefinitionException mistake(String name, String rule) {
+        return new DefinitionException(path(name), rule);
+    }
+
+    DefinitionException mistake(String rule) {
+        return new DefinitionException(path, rule);
+    }
+
+    private JsonNode value(String name) {
+        String spelling = spellings.get(fold(name));
+        return spelling == null ? MissingNode.getInstance() : object.get(spelling);
+    }
+
+    private String path(String name) {
+        return (path.isEmpty() ? "" : path + ".") + spellings.getOrDefault(fold(name), name);
+    }
+}
