@@ -37,6 +37,7 @@ public final class PrometheusMetrics {
         MemberMeters.register(registry, cluster);
         try {
             registry.getPrometheusRegistry().register(new PropagationHistogram(cluster.state()));
+            ServiceMeters.register(registry, cluster);
         } catch (IllegalStateException e) {
             LOG.debug("there is no shared state to be measured", e);
         }

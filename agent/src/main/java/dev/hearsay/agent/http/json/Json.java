@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.cfg.CoercionAction;
 import com.fasterxml.jackson.databind.cfg.CoercionInputShape;
@@ -79,6 +80,10 @@ public final class Json {
         }
     }
 
+    public static JsonNode tree(Record value) {
+        return MAPPER.valueToTree(value);
+    }
+
     public static String text(Object value) {
         try {
             return MAPPER.writeValueAsString(value);
@@ -97,7 +102,7 @@ public final class Json {
         try {
             value = MAPPER.readValue(body, type);
         } catch (UnrecognizedPropertyException e) {
-            String known = Stream.of(type.getRecordComponents())
+            String known = Stream.of(e.getReferringClass().getRecordComponents())
                     .map(c -> name(c.getName()))
                     .collect(Collectors.joining(", "));
             throw new Problem(

@@ -25,6 +25,8 @@ public final class AllRoutes {
         routes.addAll(new MapRoutes(context.cluster()).routes());
         routes.addAll(new SetRoutes(context.cluster()).routes());
         routes.addAll(new CounterRoutes(context.cluster()).routes());
+        routes.addAll(new ServiceRoutes(context.cluster()).routes());
+        routes.addAll(new RegistrationRoutes(context.cluster()).routes());
         routes.addAll(new StreamRoutes(context).routes());
         routes.add(OpenApi.route(routes));
         routes.addAll(new ProbeRoutes(context.cluster(), context.agent()).routes());

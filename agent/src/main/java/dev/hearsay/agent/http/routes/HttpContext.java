@@ -6,6 +6,7 @@ import dev.hearsay.agent.http.figures.PrometheusMetrics;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.agent.http.stream.EventStreams;
 import dev.hearsay.agent.http.stream.Feed;
+import dev.hearsay.agent.http.stream.ServiceFeed;
 import dev.hearsay.agent.http.stream.StateFeed;
 import dev.hearsay.api.Cluster;
 
@@ -16,6 +17,7 @@ import dev.hearsay.api.Cluster;
  * @param agent the process around it
  * @param feed what {@code /v1/stream} tells of members, user events and queries
  * @param stateFeed what it tells of shared state
+ * @param serviceFeed what it tells of services
  * @param figureFeed what it tells of the agent's figures
  * @param sampler the agent's figures over the last minutes
  * @param history what the agent heard of each member
@@ -27,6 +29,7 @@ public record HttpContext(
         RunningAgent agent,
         Feed feed,
         StateFeed stateFeed,
+        ServiceFeed serviceFeed,
         Feed figureFeed,
         FigureSampler sampler,
         MemberHistory history,
@@ -40,6 +43,7 @@ public record HttpContext(
                 agent,
                 recording.feed(),
                 recording.stateFeed(),
+                recording.serviceFeed(),
                 recording.figureFeed(),
                 recording.sampler(),
                 recording.history(),

@@ -106,8 +106,9 @@ final class OpenApi {
         route.answers().forEach((status, answers) -> {
             Map<String, Object> contents = new LinkedHashMap<>();
             for (Route.Answer answer : answers) {
+                Map<String, Object> schema = answer.schema() == null ? object() : schemas.of(answer.schema());
                 contents.putAll(
-                        content(answer.type(), answer.schema() == null ? object() : schemas.of(answer.schema())));
+                        content(answer.type(), answer.list() ? object("type", "array", "items", schema) : schema));
             }
             responses.put(Integer.toString(status), object("description", "Done", "content", contents));
         });

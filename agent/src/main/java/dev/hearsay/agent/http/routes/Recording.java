@@ -4,11 +4,18 @@ import dev.hearsay.agent.http.figures.FigureSampler;
 import dev.hearsay.agent.http.figures.MemberHistory;
 import dev.hearsay.agent.http.stream.Feed;
 import dev.hearsay.agent.http.stream.FeedKind;
+import dev.hearsay.agent.http.stream.ServiceFeed;
 import dev.hearsay.agent.http.stream.StateFeed;
 import dev.hearsay.api.Cluster;
 
 /** The parts of {@link HttpContext} that exist from the agent's start, so that the first client can see the past. */
-public record Recording(Feed feed, StateFeed stateFeed, Feed figureFeed, FigureSampler sampler, MemberHistory history)
+public record Recording(
+        Feed feed,
+        StateFeed stateFeed,
+        ServiceFeed serviceFeed,
+        Feed figureFeed,
+        FigureSampler sampler,
+        MemberHistory history)
         implements AutoCloseable {
     /** How many samples a client that reconnects is sent. One that missed more reads them all. */
     private static final int FIGURES_TOLD = 64;
@@ -20,6 +27,7 @@ public record Recording(Feed feed, StateFeed stateFeed, Feed figureFeed, FigureS
         return new Recording(
                 new Feed(epoch),
                 new StateFeed(epoch + ".state"),
+                new ServiceFeed(epoch + ".service"),
                 figures,
                 new FigureSampler(cluster, agent::figures, sample -> figures.publish(FeedKind.FIGURES.text(), sample)),
                 new MemberHistory());
@@ -30,6 +38,7 @@ public record Recording(Feed feed, StateFeed stateFeed, Feed figureFeed, FigureS
     public void close() {
         feed.end();
         stateFeed.close();
+        serviceFeed.close();
         sampler.close();
         figureFeed.end();
     }

@@ -13,12 +13,14 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateOverrun;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +72,11 @@ final class StateExchange {
     /** The state itself. */
     State state() {
         return states.state();
+    }
+
+    /** The services, which live in shared state and share its refusals. */
+    Services services() {
+        return cluster.services();
     }
 
     /** Where the path points to in a map or a set. */
@@ -243,16 +250,23 @@ final class StateExchange {
 
     /** Waits for a write, and says in the terms of HTTP why it is refused. */
     <T> T await(CompletableFuture<T> write) throws Problem {
-        return exchange.await(write, this::problem);
+        return exchange.await(write, cause -> problem(cause, "state_full"));
     }
 
-    private @Nullable Problem problem(Throwable cause) {
+    /** The same for a change of services, which also fails if the agent cannot save its registrations. */
+    <T> T awaitServices(CompletableFuture<T> change) throws Problem {
+        return exchange.await(change, cause -> problem(cause, "not_stored"));
+    }
+
+    private @Nullable Problem problem(Throwable cause, String storageCode) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof StateOverrun overrun) {
             int seconds = (int) Math.min(3600, Math.max(1, (overrun.retryAfterMillis() + 999) / 1000));
             return new Problem(429, "state_overrun", message, null).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {
             return new Problem(429, "store_overrun", message, null).retryAfter(STORE_RETRY_SECONDS);
+        } else if (cause instanceof NoSuchElementException) {
+            return new Problem(404, "not_found", message, null);
         } else if (cause instanceof ClockAhead) {
             return new Problem(500, "clock_ahead", message, null);
         } else if (cause instanceof IOException) {
@@ -264,7 +278,7 @@ final class StateExchange {
         } else if (cause instanceof IllegalStateException) {
             return cluster.closed().isDone()
                     ? new Problem(503, "shutting_down", "the agent is shutting down", null)
-                    : new Problem(507, "state_full", message, null);
+                    : new Problem(507, storageCode, message, null);
         }
         return null;
     }

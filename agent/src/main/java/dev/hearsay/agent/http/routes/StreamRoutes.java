@@ -30,9 +30,10 @@ final class StreamRoutes {
                         this::stream)
                 .repeated(
                         "kind",
-                        FeedKind.all() + "; any of those given, the first three by default; state and figures go alone")
+                        FeedKind.all() + "; any of those given, the first three by default; the others go alone")
                 .repeated("type", "of kind state: only fact, map, set, counter or register; any of those given")
                 .repeated("collection", "of kind state: only those of that name; of facts, of that member")
+                .repeated("service", "of kind service: only services of that name; any of those given")
                 .answers(Route.EVENT_STREAM));
     }
 
@@ -51,6 +52,10 @@ final class StreamRoutes {
                         "kind", kind.text() + " goes alone: it is a sequence of its own, with ids of its own");
             }
         }
+        if (!wanted.contains(FeedKind.SERVICE)
+                && !exchange.parameters("service").isEmpty()) {
+            throw Problem.invalid("service", "goes with kind=service only");
+        }
         if (wanted.contains(FeedKind.STATE)) {
             streamState(exchange);
             return;
@@ -59,6 +64,10 @@ final class StreamRoutes {
             if (!exchange.parameters(filter).isEmpty()) {
                 throw Problem.invalid(filter, "goes with kind=state only");
             }
+        }
+        if (wanted.contains(FeedKind.SERVICE)) {
+            streamServices(exchange);
+            return;
         }
         if (wanted.contains(FeedKind.FIGURES)) {
             run(exchange, context.figureFeed(), entry -> true);
@@ -86,6 +95,12 @@ final class StreamRoutes {
                     || ((types.isEmpty() || types.contains(about[0]))
                             && (collections.isEmpty() || collections.contains(about[1])));
         });
+    }
+
+    private void streamServices(Exchange exchange) throws Problem, InterruptedException {
+        Predicate<String> wanted = ServiceRoutes.serviceNames(exchange);
+        Feed feed = context.serviceFeed().open(new StateExchange(context.cluster(), exchange).services());
+        run(exchange, feed, entry -> wanted.test(entry.about()));
     }
 
     private void run(Exchange exchange, Feed feed, Predicate<Feed.Entry> wanted) throws Problem, InterruptedException {

@@ -50,8 +50,9 @@ public final class Route {
      *
      * @param type the content type
      * @param schema the record, if it is JSON
+     * @param list whether the answer is an array of such records
      */
-    public record Answer(String type, @Nullable Class<? extends Record> schema) {}
+    public record Answer(String type, @Nullable Class<? extends Record> schema, boolean list) {}
 
     private Route(HandlerType method, String path, String summary, Action action) {
         this.method = method;
@@ -111,6 +112,11 @@ public final class Route {
         return answers(status, "application/json", form);
     }
 
+    /** It answers with 200 and an array of these records. */
+    public Route answersList(Class<? extends Record> form) {
+        return answers(200, new Answer(JSON, form, true));
+    }
+
     /** It answers with 200 and that content type. */
     public Route answers(String type) {
         return answers(200, type, null);
@@ -136,7 +142,11 @@ public final class Route {
     }
 
     private Route answers(int status, String type, @Nullable Class<? extends Record> form) {
-        answers.computeIfAbsent(status, none -> new ArrayList<>()).add(new Answer(type, form));
+        return answers(status, new Answer(type, form, false));
+    }
+
+    private Route answers(int status, Answer answer) {
+        answers.computeIfAbsent(status, none -> new ArrayList<>()).add(answer);
         return this;
     }
 

@@ -19,10 +19,12 @@ public enum FeedKind {
     /** A change of shared state: in a feed of its own, see {@link StateFeed}. */
     STATE(StateFeed.StateNews.class),
     /** The agent's figures, once a second: in a feed of its own, see {@link FigureSample}. */
-    FIGURES(FigureSample.class);
+    FIGURES(FigureSample.class),
+    /** A change of a service's instance: in a feed of its own, see {@link ServiceFeed}. */
+    SERVICE(ServiceFeed.ServiceNews.class);
 
     /** Those that are sequences of their own, with ids of their own. */
-    public static final Set<FeedKind> ALONE = EnumSet.of(STATE, FIGURES);
+    public static final Set<FeedKind> ALONE = EnumSet.of(STATE, FIGURES, SERVICE);
 
     private final Class<? extends Record> form;
 

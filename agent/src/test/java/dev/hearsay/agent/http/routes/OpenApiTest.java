@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 class OpenApiTest {
     private static final JsonSchemaFactory SCHEMAS = JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012);
 
-    private final HttpClient client = HttpClient.newHttpClient();
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     @Test
     void everyRouteIsInTheDocumentAndEveryPathInItIsARoute() throws Exception {
@@ -160,7 +160,7 @@ class OpenApiTest {
     }
 
     private void streams(HttpServer server, JsonNode document, Cluster one) throws Exception {
-        try (Sse stream = Sse.open(client, Site.request(server, "/v1/stream"))) {
+        try (Sse stream = Sse.open(CLIENT, Site.request(server, "/v1/stream"))) {
             one.event("deploy", new byte[] {(byte) 0xff}).join();
             one.tags(Map.of("a", "b")).join();
             one.query(QueryRequest.named("load")).join();
@@ -171,7 +171,7 @@ class OpenApiTest {
                 fits(document, "/x-events/" + told.kind(), told.data());
             }
         }
-        try (Sse stream = Sse.open(client, Site.request(server, "/v1/stream?kind=figures"))) {
+        try (Sse stream = Sse.open(CLIENT, Site.request(server, "/v1/stream?kind=figures"))) {
             Sse.Told told = stream.next();
             assertEquals("figures", told.kind());
             fits(document, "/x-events/figures", told.data());
@@ -179,7 +179,7 @@ class OpenApiTest {
         }
         HttpRequest.Builder ask =
                 Site.with(Site.request(server, "/v1/queries"), "POST", "{\"name\":\"load\",\"ack\":true}");
-        try (Sse stream = Sse.open(client, ask)) {
+        try (Sse stream = Sse.open(CLIENT, ask)) {
             for (Sse.Told told = stream.next(); told != null; told = stream.next()) {
                 fits(document, "/x-events/" + told.kind(), told.data());
             }
@@ -208,7 +208,7 @@ class OpenApiTest {
     }
 
     /** Asks, and holds the answer against the document. */
-    private final class Session {
+    static final class Session {
         private final HttpServer server;
         private final JsonNode document;
 
@@ -249,7 +249,7 @@ class OpenApiTest {
         assertEquals(Set.of(), problems, pointer + " " + value);
     }
 
-    private Answer send(HttpServer server, String method, String target, String body)
+    private static Answer send(HttpServer server, String method, String target, String body)
             throws IOException, InterruptedException {
         HttpRequest.Builder request = Site.request(server, target);
         if (body.isEmpty()) {
@@ -257,7 +257,7 @@ class OpenApiTest {
         } else {
             Site.with(request, method, body);
         }
-        HttpResponse<String> response = client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+        HttpResponse<String> response = CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
         return new Answer(response, Site.JSON.readTree(response.body()));
     }
 

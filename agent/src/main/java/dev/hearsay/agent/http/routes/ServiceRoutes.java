@@ -1,0 +1,186 @@
+package dev.hearsay.agent.http.routes;
+
+import static io.javalin.http.HandlerType.GET;
+
+import dev.hearsay.agent.http.json.Field;
+import dev.hearsay.agent.http.json.InstanceBody;
+import dev.hearsay.agent.http.json.Json;
+import dev.hearsay.agent.http.json.Problem;
+import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds the services of all members. {@link RegistrationRoutes} changes those of this agent. */
+final class ServiceRoutes {
+    private static final String SERVICE = "only services of that name, in any letter case; any of those given";
+    private static final String LIMIT = "most instances to show, 1 to 1000000; all by default";
+
+    private final Cluster cluster;
+
+    ServiceRoutes(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** A service, by those of its instances that match. */
+    record ServiceSummary(
+            @Field("Its name") String name,
+            @Field("How many instances pass") long passing,
+            @Field("How many have a warning") long warning,
+            @Field("How many are critical") long critical,
+            @Field("The tags of these instances, sorted") List<String> tags) {
+        static ServiceSummary of(String name, List<ServiceInstance> instances) {
+            List<String> tags = instances.stream()
+                    .flatMap(instance -> instance.service().tags().stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+            return new ServiceSummary(
+                    name,
+                    count(instances, HealthStatus.PASSING),
+                    count(instances, HealthStatus.WARNING),
+                    count(instances, HealthStatus.CRITICAL),
+                    tags);
+        }
+
+        private static long count(List<ServiceInstance> instances, HealthStatus status) {
+            return instances.stream()
+                    .filter(instance -> instance.status() == status)
+                    .count();
+        }
+    }
+
+    /** Services. */
+    record ServiceList(
+            @Field("How many services this agent knows") int total,
+
+            @Field("Those with an instance that matches, by name")
+            List<ServiceSummary> services) {}
+
+    /** Instances. */
+    record InstanceList(
+            @Field("How many instances the requested services have")
+            int total,
+
+            @Field("How many of them match") int matched,
+
+            @Field("Those that match, by service, member and id, as many as the limit allows")
+            List<InstanceBody> instances) {}
+
+    List<Route> routes() {
+        return List.of(
+                filtered("/v1/services", "All services, with their instances counted by status", this::services)
+                        .answers(200, ServiceList.class),
+                filtered("/v1/services/{name}", "The instances of one service, with their checks", this::service)
+                        .parameter("limit", LIMIT)
+                        .answers(200, InstanceList.class),
+                filtered("/v1/instances", "The instances of all services, with their checks", this::instances)
+                        .repeated("service", SERVICE)
+                        .parameter("limit", LIMIT)
+                        .answers(200, InstanceList.class),
+                filtered("/v1/sd/prometheus", "Instances with a port, for Prometheus's http_sd_configs", this::targets)
+                        .repeated("service", SERVICE)
+                        .answersList(TargetGroup.class));
+    }
+
+    private static Route filtered(String path, String summary, Route.Action action) {
+        return Route.of(GET, path, summary, action)
+                .repeated("status", "passing, warning or critical; any of those given")
+                .repeated("tag", "a tag of the instance, in any letter case; all of those given")
+                .repeated("member", "the name of the instance's member; any of those given");
+    }
+
+    private void services(Exchange exchange) throws IOException, Problem {
+        Services services = new StateExchange(cluster, exchange).services();
+        Predicate<ServiceInstance> filter = filter(exchange);
+        List<String> names = services.names();
+        List<ServiceSummary> summaries = new ArrayList<>();
+        for (String name : names) {
+            List<ServiceInstance> matching =
+                    services.allInstances(name).stream().filter(filter).toList();
+            if (!matching.isEmpty()) {
+                summaries.add(ServiceSummary.of(name, matching));
+            }
+        }
+        exchange.reply(200, new ServiceList(names.size(), summaries));
+    }
+
+    private void service(Exchange exchange) throws IOException, Problem {
+        String name = exchange.path("name");
+        List<ServiceInstance> all =
+                new StateExchange(cluster, exchange).services().allInstances(name);
+        if (all.isEmpty()) {
+            throw new Problem(404, "no_such_service", "no member offers a service named '" + name + "'", "name");
+        }
+        reply(exchange, all);
+    }
+
+    private void instances(Exchange exchange) throws IOException, Problem {
+        reply(exchange, requested(exchange));
+    }
+
+    private void targets(Exchange exchange) throws IOException, Problem {
+        List<TargetGroup> groups = requested(exchange).stream()
+                .filter(filter(exchange))
+                .filter(instance -> instance.port() != 0)
+                .map(TargetGroup::of)
+                .toList();
+        exchange.reply(Route.JSON, Json.bytes(groups));
+    }
+
+    private List<ServiceInstance> requested(Exchange exchange) throws Problem {
+        Services services = new StateExchange(cluster, exchange).services();
+        return services.names().stream()
+                .filter(serviceNames(exchange))
+                .flatMap(name -> services.allInstances(name).stream())
+                .toList();
+    }
+
+    /** Tests names against the parameter {@code service}. */
+    static Predicate<String> serviceNames(Exchange exchange) {
+        List<String> wanted = exchange.parameters("service");
+        return name -> wanted.isEmpty() || containsIgnoreCase(wanted, name);
+    }
+
+    private static void reply(Exchange exchange, List<ServiceInstance> all) throws IOException, Problem {
+        int limit = exchange.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
+        List<ServiceInstance> matching = all.stream().filter(filter(exchange)).toList();
+        List<InstanceBody> shown =
+                matching.stream().limit(limit).map(InstanceBody::of).toList();
+        exchange.reply(200, new InstanceList(all.size(), matching.size(), shown));
+    }
+
+    private static Predicate<ServiceInstance> filter(Exchange exchange) throws Problem {
+        Set<HealthStatus> statuses = EnumSet.noneOf(HealthStatus.class);
+        for (String word : exchange.parameters("status")) {
+            statuses.add(status(word));
+        }
+        List<String> tags = exchange.parameters("tag");
+        List<String> members = exchange.parameters("member");
+        return instance -> (statuses.isEmpty() || statuses.contains(instance.status()))
+                && (members.isEmpty() || members.contains(instance.member()))
+                && tags.stream()
+                        .allMatch(tag -> containsIgnoreCase(instance.service().tags(), tag));
+    }
+
+    private static boolean containsIgnoreCase(List<String> texts, String text) {
+        return texts.stream().anyMatch(text::equalsIgnoreCase);
+    }
+
+    /** Reads the field or parameter {@code status}. */
+    static HealthStatus status(String word) throws Problem {
+        try {
+            return HealthStatus.of(word);
+        } catch (IllegalArgumentException e) {
+            throw Problem.invalid("status", "must be passing, warning or critical, not '" + word + "'");
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package dev.hearsay.agent.http.stream;
+
+import dev.hearsay.agent.http.json.Field;
+import dev.hearsay.agent.http.json.InstanceBody;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Changes of instances as a {@link Feed} of their own. It begins with its first reader, and costs nothing before. The catalog only names
+ * the services that changed, so this class compares their instances with those it saw last. Thread-safe.
+ */
+public final class ServiceFeed implements AutoCloseable {
+    private final Feed feed;
+    /** By the service's name in lower case. The lists are the catalog's own. */
+    private final Map<String, List<ServiceInstance>> seen = new HashMap<>();
+
+    private Cluster.@Nullable Subscription subscription;
+    private boolean closed;
+
+    /** A change of one instance. */
+    record ServiceNews(
+            @Field("When this agent heard it, RFC 3339") String at,
+            @Field("added, changed or removed") String kind,
+
+            @Field("The instance as it is, or as it was before its removal")
+            InstanceBody instance,
+
+            @Field(value = "Of a changed instance: its status before", optional = true) @Nullable String previousStatus) {}
+
+    public ServiceFeed(String epoch) {
+        this.feed = new Feed(epoch);
+    }
+
+    /** Begins the feed if necessary, and returns it. Each event is about the name of its service. */
+    public synchronized Feed open(Services services) {
+        if (subscription == null && !closed) {
+            subscription = services.watchAll(names -> names.forEach(name -> compare(services, name)));
+            services.names().forEach(name -> seen.put(name.toLowerCase(Locale.ROOT), services.allInstances(name)));
+        }
+        return feed;
+    }
+
+    private synchronized void compare(Services services, String name) {
+        Map<List<String>, ServiceInstance> before = new LinkedHashMap<>();
+        seen.getOrDefault(name, List.of()).forEach(instance -> before.put(key(instance), instance));
+        List<ServiceInstance> now = services.allInstances(name);
+        for (ServiceInstance instance : now) {
+            ServiceInstance previous = before.remove(key(instance));
+            if (previous == null) {
+                publish("added", instance, null);
+            } else if (!previous.equals(instance) && !InstanceBody.of(previous).equals(InstanceBody.of(instance))) {
+                // A change of the member's tags makes the instances differ, but not their bodies.
+                publish("changed", instance, previous.status().text());
+            }
+        }
+        before.values().forEach(instance -> publish("removed", instance, null));
+        if (now.isEmpty()) {
+            seen.remove(name);
+        } else {
+            seen.put(name, now);
+        }
+    }
+
+    private static List<String> key(ServiceInstance instance) {
+        return List.of(instance.member(), instance.service().id());
+    }
+
+    private void publish(String kind, ServiceInstance instance, @Nullable String previousStatus) {
+        ServiceNews news = new ServiceNews(Instant.now().toString(), kind, InstanceBody.of(instance), previousStatus);
+        feed.publish(FeedKind.SERVICE.text(), instance.service().name(), news);
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        if (subscription != null) {
+            subscription.close();
+        }
+        feed.end();
+    }
+}
