@@ -2,6 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.api.Cluster;
@@ -25,6 +26,10 @@ final class Banner {
         row(out, "RPC addr", listening(rpc));
         HttpServer all = http.all();
         row(out, "HTTP addr", all == null ? "off" : listening(all.address()));
+        ConsulServer consul = http.consul();
+        if (consul != null) {
+            row(out, "Consul addr", listening(consul.address()));
+        }
         ProbeServer probes = http.probes();
         if (probes != null) {
             row(out, "Probe addr", listening(probes.address()));

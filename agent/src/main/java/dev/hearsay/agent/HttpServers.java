@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.api.Cluster;
@@ -15,8 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param all answers everything; null for none
  * @param probes answers probes, without a token; null for none
+ * @param consul answers Consul's interface; null for none
  */
-record HttpServers(@Nullable HttpServer all, @Nullable ProbeServer probes) implements AutoCloseable {
+record HttpServers(
+        @Nullable HttpServer all,
+        @Nullable ProbeServer probes,
+        @Nullable ConsulServer consul) implements AutoCloseable {
 
     /**
      * Starts those that the settings name.
@@ -28,17 +33,31 @@ record HttpServers(@Nullable HttpServer all, @Nullable ProbeServer probes) imple
         HttpServer all = settings.has(Setting.HTTP_ADDR)
                 ? startAll(settings.address(Setting.HTTP_ADDR).resolved(), cluster, host)
                 : null;
-        if (!settings.has(Setting.PROBE_ADDR)) {
-            return new HttpServers(all, null);
-        }
-        InetSocketAddress at = settings.address(Setting.PROBE_ADDR).resolved();
+        ProbeServer probes = null;
         try {
-            return new HttpServers(all, ProbeServer.start(at, cluster, host, all));
+            probes = settings.has(Setting.PROBE_ADDR) ? startProbes(cluster, host, all) : null;
+            return new HttpServers(all, probes, settings.has(Setting.CONSUL_ADDR) ? startConsul(cluster, host) : null);
+        } catch (HearsayException e) {
+            new HttpServers(all, probes, null).close();
+            throw e;
+        }
+    }
+
+    private static ProbeServer startProbes(Cluster cluster, HttpHost host, @Nullable HttpServer all) {
+        InetSocketAddress at = host.settings().address(Setting.PROBE_ADDR).resolved();
+        try {
+            return ProbeServer.start(at, cluster, host, all);
         } catch (IOException e) {
-            if (all != null) {
-                all.close();
-            }
             throw ListenFailure.of("probe", at, e, "Choose another address with -probe-addr.");
+        }
+    }
+
+    private static ConsulServer startConsul(Cluster cluster, HttpHost host) {
+        InetSocketAddress at = host.settings().address(Setting.CONSUL_ADDR).resolved();
+        try {
+            return ConsulServer.start(at, cluster, host.settings().text(Setting.DATACENTER), host::token);
+        } catch (IOException e) {
+            throw ListenFailure.of("Consul", at, e, "Choose another address with -consul-addr.");
         }
     }
 
@@ -54,6 +73,9 @@ record HttpServers(@Nullable HttpServer all, @Nullable ProbeServer probes) imple
     /** Closes them; whoever probes is told until the last moment that the agent is ending. */
     @Override
     public void close() {
+        if (consul != null) {
+            consul.close();
+        }
         if (all != null) {
             all.close();
         }

@@ -14,6 +14,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What an agent was told, checked: a value for each {@link Setting} that has one. Where settings depend on each other, on this
@@ -40,8 +41,9 @@ public final class AgentSettings {
         Map<Setting, Object> changed = new EnumMap<>(values);
         boolean keepsToken = has(Setting.HTTP_TOKEN)
                 && !others.has(Setting.HTTP_TOKEN)
-                && (!others.has(Setting.HTTP_ADDR)
-                        || !address(Setting.HTTP_ADDR).resolved().getAddress().isLoopbackAddress());
+                && httpListeners().stream()
+                        .anyMatch(listener -> !others.has(listener)
+                                || !address(listener).resolved().getAddress().isLoopbackAddress());
         for (Setting setting : Setting.values()) {
             if (setting.row().reloaded && !(keepsToken && setting == Setting.HTTP_TOKEN)) {
                 changed.remove(setting);
@@ -51,6 +53,13 @@ public final class AgentSettings {
             }
         }
         return new AgentSettings(changed, warnings);
+    }
+
+    /** The addresses in use that {@link Setting#HTTP_TOKEN} protects. */
+    List<Setting> httpListeners() {
+        return Stream.of(Setting.HTTP_ADDR, Setting.CONSUL_ADDR)
+                .filter(this::has)
+                .toList();
     }
 
     /** What was put right, for the operator, one line each. */

@@ -96,11 +96,9 @@ final class SettingsBuilder {
         mistakes.check(this::tags, Setting.TAGS, Setting.ROLE, Setting.TAGS_FILE);
         mistakes.check(this::keys, Setting.ENCRYPT, Setting.KEYRING_FILE);
         mistakes.check(() -> resolve(Setting.RPC_ADDR), Setting.RPC_ADDR);
-        mistakes.check(this::http, Setting.HTTP_ADDR, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE);
-        for (Setting listener : List.of(Setting.CONSUL_ADDR, Setting.DNS_ADDR)) {
-            if (settings.has(listener)) {
-                mistakes.check(() -> resolve(listener), listener);
-            }
+        mistakes.check(this::http, Setting.HTTP_ADDR, Setting.CONSUL_ADDR, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE);
+        if (settings.has(Setting.DNS_ADDR)) {
+            mistakes.check(() -> resolve(Setting.DNS_ADDR), Setting.DNS_ADDR);
         }
         mistakes.check(this::mdns, Setting.DISCOVER, Setting.MDNS_IFACE);
         mistakes.refuse();
@@ -202,11 +200,10 @@ final class SettingsBuilder {
     }
 
     private void http() throws ConfigException {
-        if (!settings.has(Setting.HTTP_ADDR)) {
+        if (settings.httpListeners().isEmpty()) {
             values.remove(Setting.HTTP_TOKEN);
             return;
         }
-        InetSocketAddress address = resolve(Setting.HTTP_ADDR);
         if (settings.has(Setting.HTTP_TOKEN_FILE)) {
             if (settings.has(Setting.HTTP_TOKEN)) {
                 throw new ConfigException(
@@ -214,11 +211,13 @@ final class SettingsBuilder {
             }
             values.put(Setting.HTTP_TOKEN, read(Setting.HTTP_TOKEN_FILE, TokenFile::read));
         }
-        if (!settings.has(Setting.HTTP_TOKEN) && !address.getAddress().isLoopbackAddress()) {
-            throw invalid(
-                    Setting.HTTP_ADDR,
-                    settings.address(Setting.HTTP_ADDR).toString(),
-                    "an address that others can reach needs a token: set -http-token-file or -http-token");
+        for (Setting listener : settings.httpListeners()) {
+            if (!resolve(listener).getAddress().isLoopbackAddress() && !settings.has(Setting.HTTP_TOKEN)) {
+                throw invalid(
+                        listener,
+                        settings.address(listener).toString(),
+                        "an address that others can reach needs a token: set -http-token-file or -http-token");
+            }
         }
     }
 

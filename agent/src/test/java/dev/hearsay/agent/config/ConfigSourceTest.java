@@ -374,6 +374,17 @@ class ConfigSourceTest {
     }
 
     @Test
+    void consulsAddressBeyondLoopbackNeedsTheTokenAndKeepsItOnReload() throws Exception {
+        String exposed = "http_addr: off\nconsul_addr: 0.0.0.0\n";
+        String message = assertThrows(ConfigException.class, () -> read(write("a.yaml", exposed)))
+                .getMessage();
+        assertTrue(message.contains("needs a token"), message);
+        AgentSettings before = read(write("b.yaml", exposed + "http_token: 0123456789abcdef\n"));
+        AgentSettings now = before.reloaded(read(write("c.yaml", "consul_addr: 127.0.0.1\n")));
+        assertEquals("0123456789abcdef", now.text(Setting.HTTP_TOKEN));
+    }
+
+    @Test
     void aPathThatIsNotThereIsNamed() {
         ConfigSource source =
                 new ConfigSource(List.of(folder.resolve("none.json").toString()), Map.of());

@@ -3,15 +3,12 @@ package dev.hearsay.agent.http.server;
 import dev.hearsay.agent.http.json.Problem;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.util.Locale;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,11 +18,6 @@ import org.jspecify.annotations.Nullable;
  * command with the {@code Origin} of elsewhere is refused.
  */
 final class AccessCheck {
-    /** What a {@code Host} must look like to be an address and no name: only then is it looked at as one. */
-    private static final Pattern ADDRESS = Pattern.compile("\\[[0-9a-fA-F:.]+]|127(\\.[0-9]{1,3}){3}");
-
-    private static final Pattern PORT = Pattern.compile(":[0-9]{1,5}$");
-
     private final boolean loopback;
     private final Supplier<String> tokenNow;
 
@@ -64,7 +56,7 @@ final class AccessCheck {
 
     private void checkAll(Context context, boolean open) throws Problem {
         String named = context.header("Host");
-        if (loopback && named != null && !isLoopback(named)) {
+        if (loopback && named != null && !LoopbackHost.matches(named)) {
             throw new Problem(
                     403,
                     "host_not_allowed",
@@ -96,21 +88,6 @@ final class AccessCheck {
                 given.substring(7).trim().getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8))) {
             context.header("WWW-Authenticate", "Bearer realm=\"hearsay\", error=\"invalid_token\"");
             throw new Problem(401, "token_wrong", "the token is not the one of this agent", null);
-        }
-    }
-
-    private static boolean isLoopback(String named) {
-        String name = PORT.matcher(named).replaceFirst("").toLowerCase(Locale.ROOT);
-        if (name.equals("localhost")) {
-            return true;
-        }
-        if (!ADDRESS.matcher(name).matches()) {
-            return false;
-        }
-        try {
-            return InetAddress.getByName(name).isLoopbackAddress();
-        } catch (java.net.UnknownHostException e) {
-            return false;
         }
     }
 

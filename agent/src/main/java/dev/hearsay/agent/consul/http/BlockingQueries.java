@@ -1,0 +1,221 @@
+package dev.hearsay.agent.consul.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.agent.consul.http.Lookup.Topic;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives answers their index, and holds requests until their answer changes.
+ *
+ * <p>Equal requests share a view, whose index moves when the digest of its rendered answer does. Every request compares
+ * the view's source with the present one, so no answer depends on a notification that is still under way. A request is
+ * held in the same turn of the loop as that comparison, and a later change schedules a later turn: no wake-up is lost.
+ *
+ * <p>Only the present index holds a request. Any other may come from another agent and says nothing about this one.
+ *
+ * <p>Any thread may call {@link #changed}. All else runs on the event loop.
+ */
+public final class BlockingQueries {
+    /** Most views without a held request. The least recently used is forgotten, and gets a new index when it returns. */
+    static final int MAX_IDLE_VIEWS = 16_384;
+    /** Most bytes of answers that are kept. The least recently used is rendered again when needed, with the same index. */
+    static final int MAX_CACHED_BYTES = 8 << 20;
+
+    private static final int JITTER_FRACTION = 16;
+
+    private final ScheduledExecutorService loop;
+    private final IndexClock clock;
+    private final Map<ByteBuffer, View> watched = new HashMap<>();
+    private final Map<ByteBuffer, View> idle = new LinkedHashMap<>();
+    private final Map<View, Reply> cached = new LinkedHashMap<>(16, 0.75f, true);
+    private final Set<Topic> due = ConcurrentHashMap.newKeySet();
+    private final MessageDigest sha256;
+    private long cachedBytes;
+
+    public BlockingQueries(ScheduledExecutorService loop, IndexClock clock) {
+        this.loop = loop;
+        this.clock = clock;
+        try {
+            this.sha256 = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    /** Says that a source may have changed, after the change has become visible. Calls in quick succession count as one. */
+    public void changed(Topic topic) {
+        if (due.add(topic)) {
+            loop.execute(() -> sweep(topic));
+        }
+    }
+
+    /** Completes {@code answer} now, on a change, or when the wait is over. Cancelling it ends the wait. */
+    void ask(Request request, Lookup<?> lookup, CompletableFuture<Reply> answer) {
+        long known = request.unsigned("index");
+        long waitNanos = request.waitTime().toNanos();
+        View view = view(request);
+        refresh(view, lookup);
+        if (known != view.index) {
+            answer.complete(reply(view, lookup));
+            return;
+        }
+        idle.remove(view.key);
+        watched.put(view.key, view);
+        view.lookup = lookup;
+        view.held.add(answer);
+        long jitter = ThreadLocalRandom.current().nextLong(waitNanos / JITTER_FRACTION + 1);
+        Future<?> timeout = loop.schedule(() -> expire(view, answer), waitNanos + jitter, TimeUnit.NANOSECONDS);
+        var unused = answer.whenComplete((reply, failure) -> {
+            timeout.cancel(false);
+            release(view, answer);
+        });
+    }
+
+    private View view(Request request) {
+        // A digest, so that a long filter costs no more memory than a short one.
+        ByteBuffer key = ByteBuffer.wrap(sha256.digest(request.question().getBytes(UTF_8)));
+        View view = watched.get(key);
+        if (view == null) {
+            view = Objects.requireNonNullElseGet(idle.remove(key), () -> new View(key));
+            keepIdle(view);
+        }
+        return view;
+    }
+
+    private void keepIdle(View view) {
+        idle.put(view.key, view);
+        if (idle.size() > MAX_IDLE_VIEWS) {
+            View oldest = idle.values().iterator().next();
+            idle.remove(oldest.key);
+            uncache(oldest);
+        }
+    }
+
+    @SuppressWarnings("CollectionUndefinedEquality") // A held request is known by its identity.
+    private void release(View view, CompletableFuture<Reply> answer) {
+        view.held.remove(answer);
+        if (view.held.isEmpty()) {
+            view.lookup = null;
+            if (!cached.containsKey(view)) {
+                view.source = null;
+            }
+            watched.remove(view.key);
+            keepIdle(view);
+        }
+    }
+
+    private void expire(View view, CompletableFuture<Reply> answer) {
+        Lookup<?> lookup = requireNonNull(view.lookup);
+        try {
+            refresh(view, lookup);
+            answer.complete(reply(view, lookup));
+        } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+        }
+    }
+
+    private void sweep(Topic topic) {
+        due.remove(topic);
+        for (View view : List.copyOf(watched.values())) {
+            Lookup<?> lookup = view.lookup;
+            try {
+                if (lookup != null && lookup.topic() == topic) {
+                    refresh(view, lookup);
+                }
+            } catch (RuntimeException e) {
+                List.copyOf(view.held).forEach(answer -> answer.completeExceptionally(e));
+            }
+        }
+    }
+
+    private void refresh(View view, Lookup<?> lookup) {
+        Object source = lookup.source().get();
+        if (source.equals(view.source)) {
+            // The next comparison then ends at identity.
+            view.source = source;
+        } else {
+            render(view, lookup);
+        }
+    }
+
+    private Reply reply(View view, Lookup<?> lookup) {
+        Reply reply = cached.get(view);
+        return reply != null ? reply : render(view, lookup);
+    }
+
+    /** Renders the present answer, and gives it to the held requests if it is new. */
+    private <T> Reply render(View view, Lookup<T> lookup) {
+        T source = lookup.source().get();
+        Reply rendered = lookup.render().apply(source);
+        byte[] digest = sha256.digest(rendered.body());
+        boolean changed = rendered.status() != view.status || !Arrays.equals(digest, view.digest);
+        if (changed) {
+            view.status = rendered.status();
+            view.digest = digest;
+            view.index = rendered.index() > view.index ? rendered.index() : clock.next();
+        }
+        Reply reply = rendered.withIndex(view.index);
+        cache(view, reply);
+        view.source = source;
+        if (changed) {
+            List.copyOf(view.held).forEach(answer -> answer.complete(reply));
+        }
+        return reply;
+    }
+
+    private void cache(View view, Reply reply) {
+        uncache(view);
+        cachedBytes += reply.body().length;
+        while (cachedBytes > MAX_CACHED_BYTES && !cached.isEmpty()) {
+            uncache(cached.keySet().iterator().next());
+        }
+        cached.put(view, reply);
+    }
+
+    private void uncache(View view) {
+        Reply reply = cached.remove(view);
+        if (reply != null) {
+            cachedBytes -= reply.body().length;
+        }
+        if (view.held.isEmpty()) {
+            view.source = null;
+        }
+    }
+
+    /** What equal requests share. */
+    private static final class View {
+        final ByteBuffer key;
+        final Set<CompletableFuture<Reply>> held = new LinkedHashSet<>(2);
+        /** Set while requests are held. */
+        @Nullable Lookup<?> lookup;
+        /** What the last answer was made of; kept while that answer is cached or requests are held. */
+        @Nullable Object source;
+
+        byte[] digest = {};
+        int status;
+        long index;
+
+        View(ByteBuffer key) {
+            this.key = key;
+        }
+    }
+}

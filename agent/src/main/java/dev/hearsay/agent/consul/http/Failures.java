@@ -1,0 +1,40 @@
+package dev.hearsay.agent.consul.http;
+
+import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.core.state.StateOverrun;
+import java.io.IOException;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Turns the failures that the library documents into answers. */
+final class Failures {
+    private static final Logger LOG = LoggerFactory.getLogger(Failures.class);
+
+    private Failures() {}
+
+    static Reply reply(Throwable failure) {
+        if (failure instanceof CompletionException && failure.getCause() != null) {
+            return reply(failure.getCause());
+        }
+        if (failure instanceof Refusal refusal) {
+            return refusal.reply();
+        }
+        String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        if (failure instanceof StateOverrun || failure instanceof StoreOverrun) {
+            return Reply.text(429, message).withHeader("Retry-After", "1");
+        }
+        if (failure instanceof IllegalArgumentException) {
+            return Reply.text(400, message);
+        }
+        if (failure instanceof NoSuchElementException) {
+            return Reply.text(404, message);
+        }
+        if (!(failure instanceof IllegalStateException || failure instanceof IOException)) {
+            LOG.error("A request to the Consul interface failed", failure);
+        }
+        return Reply.text(500, message);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.hearsay.agent.consul.http;
+
+import static java.util.Objects.requireNonNull;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.TooLongFrameException;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpUtil;
+import io.netty.handler.codec.http.LastHttpContent;
+import java.io.ByteArrayOutputStream;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request from its head until its turn. Access is checked at the head, so a stranger's body takes no memory. The body
+ * of a refused request is read and dropped: a client that is still sending would not see the refusal.
+ */
+final class IncomingRequest {
+    /** Longest body, as for Consul's values. A longer one gets 413. */
+    static final int MAX_BODY_BYTES = 512 << 10;
+
+    private final Connections server;
+    private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
+    private @Nullable Request request;
+    private @Nullable Refusal refusal;
+    private boolean keepAlive;
+    private boolean complete;
+
+    IncomingRequest(Connections server) {
+        this.server = server;
+    }
+
+    void add(HttpObject part) {
+        Throwable malformed = part.decoderResult().cause();
+        if (malformed != null) {
+            refusal = malformed instanceof TooLongFrameException
+                    ? new Refusal(
+                            431,
+                            "Request line or headers too large, max size: " + Connections.MAX_HEAD_BYTES
+                                    + " bytes each")
+                    : new Refusal(400, "Malformed HTTP request. This address speaks HTTP/1.1 without TLS");
+            abandon();
+            return;
+        }
+        complete = part instanceof LastHttpContent;
+        try {
+            if (part instanceof HttpRequest head) {
+                begin(head);
+            } else if (part instanceof HttpContent content && refusal == null) {
+                append(content.content());
+            }
+        } catch (Refusal refused) {
+            refusal = refused;
+            if (part instanceof HttpRequest head && HttpUtil.is100ContinueExpected(head)) {
+                abandon();
+            }
+        }
+    }
+
+    boolean complete() {
+        return complete;
+    }
+
+    boolean keepAlive() {
+        return keepAlive;
+    }
+
+    CompletableFuture<Reply> answer() {
+        return refusal != null
+                ? CompletableFuture.failedFuture(refusal)
+                : server.routes.answer(requireNonNull(request).withBody(body.toByteArray()));
+    }
+
+    /** Gives the body's share of the server's buffer back. */
+    void release() {
+        server.release(body.size());
+    }
+
+    private void begin(HttpRequest head) {
+        keepAlive = head.protocolVersion().isKeepAliveDefault() && HttpUtil.isKeepAlive(head);
+        request = Request.of(head.method().name(), head.uri());
+        server.access.check(request, head.headers());
+        checkLength(HttpUtil.getContentLength(head, 0L));
+    }
+
+    private void append(ByteBuf content) {
+        // A held read would keep its body for minutes, and none has a use for one.
+        if (requireNonNull(request).method().equals("GET")) {
+            return;
+        }
+        checkLength((long) body.size() + content.readableBytes());
+        if (!server.reserve(content.readableBytes())) {
+            throw new Refusal(429, "Too many request bodies are under way: try again");
+        }
+        body.writeBytes(ByteBufUtil.getBytes(content));
+    }
+
+    /** The rest of this request will not come, so the start of the next cannot be found. */
+    private void abandon() {
+        complete = true;
+        keepAlive = false;
+    }
+
+    private static void checkLength(long bytes) {
+        if (bytes > MAX_BODY_BYTES) {
+            throw new Refusal(413, "Request body too large, max size: " + MAX_BODY_BYTES + " bytes");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.hearsay.agent.consul.http;
+
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * A read that can block, in two steps.
+ *
+ * @param topic the changes after which it is read again
+ * @param source reads all that the answer depends on, cheaply, as an immutable value with {@code equals}
+ * @param render makes the answer of that value. It may propose an index that it took from the {@link IndexClock}
+ */
+public record Lookup<T>(Topic topic, Supplier<T> source, Function<T, Reply> render) {
+    /** What can change. */
+    public enum Topic {
+        /** Members, services and checks. */
+        CATALOG,
+        KV
+    }
+}

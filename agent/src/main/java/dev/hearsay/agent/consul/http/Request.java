@@ -1,0 +1,137 @@
+package dev.hearsay.agent.consul.http;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearsay.agent.GoDuration;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A request that has arrived in full. Its methods throw {@link Refusal} for malformed input.
+ *
+ * @param path decoded
+ * @param name the part of the path after its route: a service, a node or a key
+ */
+@SuppressWarnings("ArrayRecordComponent") // Handed over without a copy, and never compared.
+public record Request(String method, String path, String name, Map<String, List<String>> parameters, byte[] body) {
+    static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+    static final Duration MAX_WAIT = Duration.ofMinutes(10);
+
+    /** The parameters on which the content of an answer depends. */
+    private static final List<String> SELECTING =
+            List.of("filter", "tag", "node-meta", "passing", "near", "recurse", "keys", "separator", "raw", "pretty");
+
+    /** Returns the request without its body. */
+    static Request of(String method, String uri) {
+        try {
+            // The codec reads each byte as a character, and curl sends UTF-8 without escapes.
+            String text = new String(uri.getBytes(ISO_8859_1), UTF_8);
+            QueryStringDecoder decoder = new QueryStringDecoder(text, UTF_8, true, Integer.MAX_VALUE, true);
+            return new Request(method, decoder.path(), "", decoder.parameters(), new byte[0]);
+        } catch (IllegalArgumentException e) {
+            // The decoder's message repeats the URL, and with it a token.
+            throw new Refusal(400, "Invalid URL escape: write % as %25");
+        }
+    }
+
+    Request withBody(byte[] other) {
+        return new Request(method, path, name, parameters, other);
+    }
+
+    Request withName(String other) {
+        return new Request(method, path, other, parameters, body);
+    }
+
+    /** Returns the name, which must not be empty; {@code what} describes it in the refusal. */
+    public String requiredName(String what) {
+        if (name.isEmpty()) {
+            throw new Refusal(400, "Missing " + what);
+        }
+        return name;
+    }
+
+    public boolean has(String parameter) {
+        return parameters.containsKey(parameter);
+    }
+
+    public List<String> all(String parameter) {
+        return parameters.getOrDefault(parameter, List.of());
+    }
+
+    /** Returns the first value of a parameter; empty if it is absent. */
+    public String first(String parameter) {
+        return has(parameter) ? all(parameter).get(0) : "";
+    }
+
+    /** Returns a boolean in Go's spellings. A parameter without a value is true. */
+    public boolean flag(String parameter) {
+        return has(parameter)
+                && switch (first(parameter).toLowerCase(Locale.ROOT)) {
+                    case "", "1", "t", "true" -> true;
+                    case "0", "f", "false" -> false;
+                    default -> throw new Refusal(400, "Invalid value for ?" + parameter + ": write true or false");
+                };
+    }
+
+    /** Returns an unsigned number of 64 bits; 0 if it is absent. */
+    public long unsigned(String parameter) {
+        try {
+            return first(parameter).isEmpty() ? 0 : Long.parseUnsignedLong(first(parameter));
+        } catch (NumberFormatException e) {
+            throw new Refusal(400, "Invalid " + parameter + ": write a whole number from 0 to 2^64 - 1");
+        }
+    }
+
+    /** Returns the body as a JSON object, whatever its content type says. */
+    public JsonNode object() {
+        try {
+            JsonNode json = ConsulJson.MAPPER.readTree(body);
+            if (!json.isObject()) {
+                throw new Refusal(400, "Request decode failed: the body must be a JSON object");
+            }
+            return json;
+        } catch (IOException e) {
+            String cause = e instanceof JsonProcessingException json && json.getLocation() != null
+                    ? "malformed JSON at " + json.getLocation().offsetDescription()
+                    : e.getMessage();
+            throw new Refusal(400, "Request decode failed: " + cause);
+        }
+    }
+
+    /** Renders a value as JSON, indented if this request asks for that. */
+    public Reply reply(@Nullable Object value) {
+        return Reply.json(value, has("pretty"));
+    }
+
+    Duration waitTime() {
+        String text = first("wait");
+        if (text.isEmpty() || GoDuration.isZero(text)) {
+            return DEFAULT_WAIT;
+        }
+        try {
+            Duration wait = GoDuration.parse(text);
+            return wait.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : wait;
+        } catch (IllegalArgumentException e) {
+            throw new Refusal(400, "Invalid wait time: " + e.getMessage());
+        }
+    }
+
+    /** Returns a text that is equal for requests that ask the same. */
+    String question() {
+        StringBuilder question = new StringBuilder().append(path.length()).append(path);
+        for (String parameter : SELECTING) {
+            for (String value : all(parameter)) {
+                question.append(parameter).append(value.length()).append('=').append(value);
+            }
+        }
+        return question.toString();
+    }
+}

@@ -1,0 +1,122 @@
+package dev.hearsay.agent.consul.http;
+
+import java.util.Comparator;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Finds the handler of a request. Paths are given without {@code /v1/}. One that ends with a slash takes the rest of the
+ * request's path as {@link Request#name}. The longest match wins. Handlers run on the event loop and must not block.
+ */
+public final class Routes {
+    private static final String PREFIX = "/v1/";
+
+    /** By path and method. In reverse order a path comes before its own prefixes. */
+    private final Map<String, Map<String, Handler>> handlers = new TreeMap<>(Comparator.reverseOrder());
+
+    private final Executor loop;
+    private final BlockingQueries queries;
+    private final Consumer<Request> precondition;
+
+    /**
+     * Makes an empty table.
+     *
+     * @param precondition sees every request first, and may throw {@link Refusal}
+     */
+    public Routes(Executor loop, BlockingQueries queries, Consumer<Request> precondition) {
+        this.loop = loop;
+        this.queries = queries;
+        this.precondition = precondition;
+    }
+
+    /** Adds a read that is answered at once, without an index. */
+    public void get(String path, Function<Request, Reply> handler) {
+        add("GET", path, (request, answer) -> answer.complete(handler.apply(request)));
+    }
+
+    /** Adds a read that can block. */
+    public void watch(String path, Function<Request, Lookup<?>> handler) {
+        add("GET", path, (request, answer) -> queries.ask(request, handler.apply(request), answer));
+    }
+
+    /** Adds a read that can block, and that first needs something from another thread. */
+    public <T> void watch(
+            String path, Function<Request, CompletableFuture<T>> first, BiFunction<Request, T, Lookup<?>> handler) {
+        add(
+                "GET",
+                path,
+                (request, answer) -> resume(
+                        first.apply(request),
+                        answer,
+                        value -> queries.ask(request, handler.apply(request, value), answer)));
+    }
+
+    /** Adds a write. Its future may complete on any thread. */
+    public void command(String method, String path, Function<Request, CompletableFuture<Reply>> handler) {
+        add(method, path, (request, answer) -> resume(handler.apply(request), answer, answer::complete));
+    }
+
+    /** Returns the answer, which completes on the event loop. */
+    CompletableFuture<Reply> answer(Request request) {
+        CompletableFuture<Reply> answer = new CompletableFuture<>();
+        try {
+            precondition.accept(request);
+            dispatch(request, answer);
+        } catch (RuntimeException e) {
+            answer.completeExceptionally(e);
+        }
+        return answer;
+    }
+
+    private void dispatch(Request request, CompletableFuture<Reply> answer) {
+        for (Map.Entry<String, Map<String, Handler>> route : handlers.entrySet()) {
+            String path = route.getKey();
+            if (path.endsWith("/")
+                    ? request.path().startsWith(path)
+                    : request.path().equals(path)) {
+                Handler handler = route.getValue().get(request.method());
+                if (handler == null) {
+                    answer.complete(Reply.text(405, "method " + request.method() + " not allowed")
+                            .withHeader(
+                                    "Allow", String.join(",", route.getValue().keySet())));
+                } else {
+                    handler.handle(request.withName(request.path().substring(path.length())), answer);
+                }
+                return;
+            }
+        }
+        throw new Refusal(
+                404,
+                "Invalid URL path: Hearsay has Consul's agent, catalog, health, kv and status routes below /v1/, but not "
+                        + request.path());
+    }
+
+    private <T> void resume(CompletableFuture<T> pending, CompletableFuture<Reply> answer, Consumer<T> next) {
+        var unused = pending.whenCompleteAsync(
+                (value, failure) -> {
+                    try {
+                        if (failure != null) {
+                            answer.completeExceptionally(failure);
+                        } else {
+                            next.accept(value);
+                        }
+                    } catch (RuntimeException e) {
+                        answer.completeExceptionally(e);
+                    }
+                },
+                loop);
+    }
+
+    private void add(String method, String path, Handler handler) {
+        handlers.computeIfAbsent(PREFIX + path, absent -> new TreeMap<>()).put(method, handler);
+    }
+
+    private interface Handler {
+        void handle(Request request, CompletableFuture<Reply> answer);
+    }
+}

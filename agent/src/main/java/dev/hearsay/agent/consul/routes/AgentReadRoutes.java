@@ -1,0 +1,185 @@
+package dev.hearsay.agent.consul.routes;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hearsay.agent.HostPort;
+import dev.hearsay.agent.Version;
+import dev.hearsay.agent.consul.http.Refusal;
+import dev.hearsay.agent.consul.http.Reply;
+import dev.hearsay.agent.consul.http.Request;
+import dev.hearsay.agent.consul.http.Routes;
+import dev.hearsay.agent.consul.routes.Shapes.AgentService;
+import dev.hearsay.agent.consul.routes.Shapes.HealthCheck;
+import dev.hearsay.agent.consul.routes.Shapes.Node;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.ServiceInstance;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** {@code /v1/status} and the reads of {@code /v1/agent}: this member, its services and its checks. */
+public final class AgentReadRoutes {
+    private final Cluster cluster;
+    private final String datacenter;
+
+    public AgentReadRoutes(Cluster cluster, String datacenter) {
+        this.cluster = cluster;
+        this.datacenter = datacenter;
+    }
+
+    record Self(
+            Config config,
+            Map<String, String> debugConfig,
+            AgentMember member,
+            Map<String, Map<String, String>> stats,
+            Map<String, String> meta) {}
+
+    record Config(
+            String datacenter,
+            String nodeName,
+            @JsonProperty("NodeID") String nodeId,
+            String revision,
+            boolean server,
+            String version) {}
+
+    record AgentMember(
+            String name,
+            String addr,
+            int port,
+            Map<String, String> tags,
+            int status,
+            int protocolMin,
+            int protocolMax,
+            int protocolCur,
+            int delegateMin,
+            int delegateMax,
+            int delegateCur) {}
+
+    record ServiceHealth(String aggregatedStatus, AgentService service, List<HealthCheck> checks) {}
+
+    public void addTo(Routes routes) {
+        // Clients take an empty leader for an outage. Every member answers for itself.
+        routes.get("status/leader", request -> request.reply(ownAddress()));
+        routes.get("status/peers", request -> request.reply(List.of(ownAddress())));
+        routes.get("agent/self", this::self);
+        routes.get("agent/members", this::members);
+        routes.get(
+                "agent/services",
+                request ->
+                        request.reply(AgentService.byId(instances(), Selection.filter(request, AgentService.class))));
+        routes.get(
+                "agent/service/",
+                request -> request.reply(AgentService.of(withId(request).service())));
+        routes.get("agent/checks", this::checks);
+        routes.get("agent/health/service/id/", this::healthById);
+        routes.get("agent/health/service/name/", this::healthByName);
+    }
+
+    private String ownAddress() {
+        return HostPort.of(cluster.self().address()).toString();
+    }
+
+    private Reply self(Request request) {
+        ClusterMember self = cluster.self();
+        Config config =
+                new Config(datacenter, self.name(), Node.of(self, datacenter).id(), "hearsay", false, Version.text());
+        return request.reply(
+                new Self(config, Map.of(), member(self), Map.of("serf_lan", cluster.stats()), self.tags()));
+    }
+
+    private Reply members(Request request) {
+        List<ClusterMember> members = request.flag("wan") ? List.of() : cluster.members();
+        return request.reply(members.stream()
+                .map(AgentReadRoutes::member)
+                .filter(Selection.filter(request, AgentMember.class))
+                .toList());
+    }
+
+    private static AgentMember member(ClusterMember member) {
+        int serfStatus = switch (member.status()) {
+            case ALIVE, SUSPECT -> 1;
+            case LEAVING -> 2;
+            case LEFT -> 3;
+            case FAILED -> 4;
+        };
+        HostPort address = HostPort.of(member.address());
+        var versions = member.versions();
+        return new AgentMember(
+                member.name(),
+                address.host(),
+                address.port(),
+                member.tags(),
+                serfStatus,
+                versions.protocolMin(),
+                versions.protocolMax(),
+                versions.protocol(),
+                versions.delegateMin(),
+                versions.delegateMax(),
+                versions.delegate());
+    }
+
+    private Reply checks(Request request) {
+        Map<String, Service> services = instances().stream()
+                .map(ServiceInstance::service)
+                .collect(Collectors.toMap(Service::id, service -> service));
+        Map<String, HealthCheck> checks = new TreeMap<>();
+        cluster.services().localChecks().stream()
+                .map(check -> HealthCheck.of(cluster.self().name(), check, services.get(check.serviceId())))
+                .filter(Selection.filter(request, HealthCheck.class))
+                .forEach(check -> checks.put(check.checkId(), check));
+        return request.reply(checks);
+    }
+
+    private Reply healthById(Request request) {
+        ServiceInstance instance = withId(request);
+        return verdict(request, instance.status(), health(instance));
+    }
+
+    private Reply healthByName(Request request) {
+        String name = request.requiredName("service name");
+        List<ServiceInstance> named = instances().stream()
+                .filter(instance -> instance.service().name().equalsIgnoreCase(name))
+                .toList();
+        HealthStatus worst = named.stream()
+                .map(ServiceInstance::status)
+                .max(Comparator.naturalOrder())
+                .orElseThrow(() -> new Refusal(404, "unknown service name: " + name));
+        return verdict(
+                request, worst, named.stream().map(AgentReadRoutes::health).toList());
+    }
+
+    private static ServiceHealth health(ServiceInstance instance) {
+        return new ServiceHealth(
+                instance.status().text(),
+                AgentService.of(instance.service()),
+                HealthCheck.all(instance).toList());
+    }
+
+    /** Load balancers read the HTTP status alone. */
+    private static Reply verdict(Request request, HealthStatus health, Object details) {
+        int status = switch (health) {
+            case PASSING -> 200;
+            case WARNING -> 429;
+            case CRITICAL -> 503;
+        };
+        return request.first("format").equals("text")
+                ? Reply.text(status, health.text())
+                : request.reply(details).withStatus(status);
+    }
+
+    private ServiceInstance withId(Request request) {
+        String id = request.requiredName("service ID");
+        return instances().stream()
+                .filter(instance -> instance.service().id().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(404, "unknown service ID: " + id));
+    }
+
+    private List<ServiceInstance> instances() {
+        return cluster.services().instancesOn(cluster.self().name());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.hearsay.agent.consul.routes;
+
+import static dev.hearsay.agent.consul.http.Lookup.Topic.KV;
+
+import dev.hearsay.agent.consul.http.Lookup;
+import dev.hearsay.agent.consul.http.Reply;
+import dev.hearsay.agent.consul.http.Request;
+import dev.hearsay.agent.consul.http.Routes;
+import dev.hearsay.api.StateView.Item;
+import dev.hearsay.core.Bytes;
+import java.math.BigInteger;
+import java.util.Base64;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** {@code /v1/kv}, without locks. */
+public final class KvRoutes {
+    private final KvStore store;
+
+    public KvRoutes(KvStore store) {
+        this.store = store;
+    }
+
+    /** The value is in Base64, and null if it is empty. */
+    record Pair(
+            int lockIndex,
+            String key,
+            BigInteger flags,
+            @Nullable String value,
+            long createIndex,
+            long modifyIndex) {}
+
+    public void addTo(Routes routes) {
+        for (String path : List.of("kv", "kv/")) {
+            routes.watch(path, this::read);
+            routes.command("PUT", path, this::write);
+            routes.command("DELETE", path, this::delete);
+        }
+    }
+
+    private Lookup<?> read(Request request) {
+        Bytes prefix = Bytes.of(request.name());
+        if (request.flag("keys")) {
+            return new Lookup<>(KV, () -> store.below(prefix), items -> keys(request, items));
+        }
+        if (request.flag("recurse")) {
+            return new Lookup<>(KV, () -> store.below(prefix), items -> pairs(request, items));
+        }
+        Bytes key = Bytes.of(request.requiredName("key name"));
+        return new Lookup<>(KV, () -> store.exactly(key), items -> single(request, items));
+    }
+
+    private Reply single(Request request, List<Item> items) {
+        if (items.isEmpty()) {
+            return Reply.empty(404);
+        }
+        Item item = items.get(0);
+        Reply reply = request.flag("raw")
+                ? Reply.raw(KvValue.decode(item.value()).content().toArray())
+                : pairs(request, items);
+        // Some clients wait with the key's ModifyIndex in place of the header.
+        return reply.withIndex(store.revision(item).modified());
+    }
+
+    private Reply pairs(Request request, List<Item> items) {
+        return items.isEmpty()
+                ? Reply.empty(404)
+                : request.reply(items.stream().map(this::pair).toList());
+    }
+
+    private Pair pair(Item item) {
+        KvValue value = KvValue.decode(item.value());
+        KvStore.Revision revision = store.revision(item);
+        String base64 = value.content().length() == 0
+                ? null
+                : Base64.getEncoder().encodeToString(value.content().toArray());
+        return new Pair(
+                0,
+                item.key().text(),
+                new BigInteger(Long.toUnsignedString(value.flags())),
+                base64,
+                revision.created(),
+                revision.modified());
+    }
+
+    private static Reply keys(Request request, List<Item> items) {
+        if (items.isEmpty() && !request.name().isEmpty()) {
+            return Reply.empty(404);
+        }
+        String separator = request.first("separator");
+        Set<String> keys = new LinkedHashSet<>();
+        for (Item item : items) {
+            String key = item.key().text();
+            int cut = separator.isEmpty()
+                    ? -1
+                    : key.indexOf(separator, request.name().length());
+            keys.add(cut < 0 ? key : key.substring(0, cut + separator.length()));
+        }
+        return request.reply(keys);
+    }
+
+    private CompletableFuture<Reply> write(Request request) {
+        KvValue value = new KvValue(request.unsigned("flags"), Bytes.adopt(request.body()));
+        return store.put(request.requiredName("key name"), value).thenApply(done -> request.reply(true));
+    }
+
+    private CompletableFuture<Reply> delete(Request request) {
+        CompletableFuture<?> deleted = request.flag("recurse")
+                ? store.deleteBelow(Bytes.of(request.name()))
+                : store.delete(request.requiredName("key name"));
+        return deleted.thenApply(done -> request.reply(true));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.hearsay.agent.consul.routes;
+
+import dev.hearsay.agent.consul.http.Request;
+import dev.hearsay.agent.consul.routes.Shapes.HealthCheck;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** All that the catalog has about one member. */
+record MemberCatalog(ClusterMember member, List<CheckState> memberChecks, List<ServiceInstance> instances) {
+    static MemberCatalog of(Services services, ClusterMember member) {
+        return new MemberCatalog(member, services.memberChecks(member.name()), services.instancesOn(member.name()));
+    }
+
+    /** Reads the member that the request names. */
+    static Supplier<Optional<MemberCatalog>> named(Cluster cluster, Request request) {
+        String name = request.requiredName("node name");
+        return () ->
+                cluster.member(name).filter(Selection.members(request)).map(member -> of(cluster.services(), member));
+    }
+
+    Stream<HealthCheck> checks() {
+        return Stream.concat(
+                memberChecks.stream().map(check -> HealthCheck.of(member.name(), check, null)),
+                instances.stream().flatMap(HealthCheck::own));
+    }
+}
