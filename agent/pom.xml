@@ -71,6 +71,11 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
+    <!-- For gRPC checks. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>

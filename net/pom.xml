@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.transport</internal.packages>
+    <internal.packages>dev.hearsay.net.check,dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.transport</internal.packages>
     <second.jdk.skip>false</second.jdk.skip>
     <!-- What touches class loaders, threads, files and sockets. -->
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
@@ -58,11 +58,17 @@
       <groupId>io.netty</groupId>
       <artifactId>netty-transport</artifactId>
     </dependency>
+    <!-- It brings netty-handler, for TLS. Naming that here would replace the version that an application's gRPC needs. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-resolver-dns</artifactId>
     </dependency>
-    <!-- Used if the application brings it. -->
+    <!-- Used if the application brings them. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-transport-classes-epoll</artifactId>
@@ -147,6 +153,17 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <execution>
+            <id>optional-libraries-for-the-module-path</id>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <phase>pre-integration-test</phase>
+            <configuration>
+              <includeScope>provided</includeScope>
+              <outputDirectory>${project.build.directory}/optional</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -155,6 +172,7 @@
         <configuration>
           <systemPropertyVariables>
             <libraries>${project.build.directory}/${project.build.finalName}.jar${path.separator}${project.build.directory}/lib</libraries>
+            <optional>${project.build.directory}/optional</optional>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -207,6 +225,7 @@
             <configuration>
               <includes>
                 <include>**/NettyVersionTest.java</include>
+                <include>**/NetworkChecksTest.java</include>
                 <include>**/CloseTest.java</include>
                 <include>**/RedeployTest.java</include>
                 <include>**/LifecycleTest.java</include>
@@ -225,6 +244,11 @@
                 <additionalClasspathDependency>
                   <groupId>io.netty</groupId>
                   <artifactId>netty-resolver-dns</artifactId>
+                  <version>${netty.older.version}</version>
+                </additionalClasspathDependency>
+                <additionalClasspathDependency>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-codec-http2</artifactId>
                   <version>${netty.older.version}</version>
                 </additionalClasspathDependency>
               </additionalClasspathDependencies>

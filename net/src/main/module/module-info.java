@@ -10,8 +10,10 @@ module dev.hearsay {
     requires transitive dev.hearsay.core;
     requires transitive dev.hearsay.wire;
     requires io.netty.buffer;
+    requires io.netty.codec;
     requires io.netty.codec.dns;
     requires io.netty.common;
+    requires io.netty.handler;
     requires io.netty.resolver;
     requires io.netty.resolver.dns;
     requires io.netty.transport;
@@ -20,6 +22,8 @@ module dev.hearsay {
     requires org.slf4j;
     // An application may exclude it. Where it is on the module path, it is there, as all automatic modules are as soon as one is.
     requires static com.h2database.mvstore;
+    // For gRPC checks, if the application requires it.
+    requires static io.netty.codec.http2;
     // The native transport, if the application has it.
     requires static io.netty.transport.classes.epoll;
     requires static io.netty.transport.unix.common;

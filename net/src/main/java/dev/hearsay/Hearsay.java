@@ -310,6 +310,15 @@ public final class Hearsay {
         }
 
         /**
+         * Allows {@linkplain dev.hearsay.api.service.Check#script script checks}, which run programs with the rights and the environment
+         * of this process. Default false: a registration with such a check is refused.
+         */
+        public Builder scriptChecks(boolean allowed) {
+            settings.scriptChecks = allowed;
+            return this;
+        }
+
+        /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
          * this node as left and not as failed. Leaving takes a second or less. The node stops after the given time in
          * any case. Default zero: it stops without leaving.

@@ -10,6 +10,7 @@ import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.net.check.NetCheckRunner;
 import dev.hearsay.net.dns.DnsLookup;
 import dev.hearsay.net.file.Uninterrupted;
 import io.netty.channel.EventLoop;
@@ -41,6 +42,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     /** Completes when ports and files are free. */
     private final CompletableFuture<Void> free = new CompletableFuture<>();
+
+    private volatile @Nullable NetCheckRunner checks;
 
     NetCluster(NodeResources resources) {
         super(setup(resources), new Parts<>() {
@@ -153,7 +156,12 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CheckRunner checkRunner() {
-        return (target, timeout) -> CompletableFuture.failedFuture(new UnsupportedOperationException(target.type()));
+        NetCheckRunner runner = new NetCheckRunner(
+                HearsayRuntime.TRANSPORT,
+                resources.workers().forNodes("hearsay-check"),
+                resources.settings().scriptChecks);
+        checks = runner;
+        return runner;
     }
 
     @Override
@@ -173,7 +181,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<Void> onStop() {
-        return snapshot.close();
+        NetCheckRunner runner = checks;
+        return runner == null ? snapshot.close() : CompletableFuture.allOf(snapshot.close(), runner.close());
     }
 
     @Override

@@ -13,14 +13,14 @@ import org.jspecify.annotations.Nullable;
  * @param lane the event loop that the node runs on
  * @param snapshot the file in which it remembers members, if any
  * @param store the file in which it keeps shared state; null: none
- * @param writers the threads that write these files
+ * @param workers the threads that write these files and run health checks
  */
 record NodeResources(
         NodeSettings settings,
         Sockets sockets,
         SnapshotKeeper snapshot,
         @Nullable StateStore store,
-        TrackedThreads writers,
+        TrackedThreads workers,
         HearsayRuntime runtime,
         HearsayRuntime.Lane lane) {
     /**
@@ -30,24 +30,24 @@ record NodeResources(
      */
     static NodeResources take(NodeSettings settings) {
         Sockets sockets = Sockets.bind(Identities.resolve("bind", settings.bindHost), settings.bindPort);
-        TrackedThreads writers = new TrackedThreads();
+        TrackedThreads workers = new TrackedThreads();
         SnapshotKeeper snapshot = null;
         StateStore store = null;
         try {
-            snapshot = SnapshotKeeper.of(settings, writers.forNodes("hearsay-snapshot"));
-            store = store(settings, writers);
+            snapshot = SnapshotKeeper.of(settings, workers.forNodes("hearsay-snapshot"));
+            store = store(settings, workers);
             HearsayRuntime given = settings.runtime;
             HearsayRuntime runtime = given == null ? HearsayRuntime.acquireShared() : given.acquire();
-            return new NodeResources(settings, sockets, snapshot, store, writers, runtime, runtime.nextLane());
+            return new NodeResources(settings, sockets, snapshot, store, workers, runtime, runtime.nextLane());
         } catch (RuntimeException | Error e) {
             close(sockets, snapshot, store);
             throw e;
         }
     }
 
-    private static @Nullable StateStore store(NodeSettings settings, TrackedThreads writers) {
+    private static @Nullable StateStore store(NodeSettings settings, TrackedThreads workers) {
         Path file = settings.stateStore;
-        return file == null ? null : StoreWriter.open(file, settings.stateSync, writers.forNodes("hearsay-state"));
+        return file == null ? null : StoreWriter.open(file, settings.stateSync, workers.forNodes("hearsay-state"));
     }
 
     private static void close(Sockets sockets, @Nullable SnapshotKeeper snapshot, @Nullable StateStore store) {
@@ -73,7 +73,7 @@ record NodeResources(
     CompletableFuture<Void> release() {
         boolean last = runtime.release();
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        if (last || writers.any()) {
+        if (last || workers.any()) {
             TrackedThreads.afterwards(() -> awaitThreads(last), () -> ended.complete(null));
         } else {
             ended.complete(null);
@@ -82,7 +82,7 @@ record NodeResources(
     }
 
     private void awaitThreads(boolean last) throws InterruptedException {
-        writers.join(HearsayRuntime.END_MILLIS);
+        workers.join(HearsayRuntime.END_MILLIS);
         if (last && !TrackedThreads.isNodes()) {
             runtime.awaitEnd();
         }

@@ -54,6 +54,7 @@ public final class NodeSettings implements Cloneable {
     public @Nullable Path snapshotFile;
 
     public boolean rejoinAfterLeave;
+    public boolean scriptChecks;
 
     /** For callbacks; null: the runtime's. */
     public @Nullable Executor executor;

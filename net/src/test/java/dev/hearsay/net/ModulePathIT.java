@@ -28,7 +28,16 @@ class ModulePathIT {
 
                 import dev.hearsay.Hearsay;
                 import dev.hearsay.api.Cluster;
+                import dev.hearsay.api.service.Check;
+                import dev.hearsay.api.service.HealthStatus;
+                import dev.hearsay.api.service.Service;
                 import dev.hearsay.core.Config;
+                import java.net.InetAddress;
+                import java.net.ServerSocket;
+                import java.net.Socket;
+                import java.util.concurrent.CompletableFuture;
+                import java.util.concurrent.ExecutionException;
+                import java.util.function.IntFunction;
 
                 public class Main {
                     public static void main(String[] arguments) throws Exception {
@@ -37,6 +46,25 @@ class ModulePathIT {
                             second.state().counter("sold").add(3).get();
                             System.out.println(Hearsay.class.getModule().getName() + ": " + second.members().size()
                                     + " members, " + second.state().counter("sold").value() + " sold");
+                            System.out.println(checked(first, port -> Check.http("http://127.0.0.1:" + port)));
+                            System.out.println(checked(second, port -> Check.grpc("127.0.0.1", port)));
+                        }
+                    }
+
+                    private static String checked(Cluster node, IntFunction<Check> of) throws Exception {
+                        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+                            CompletableFuture<String> output = new CompletableFuture<>();
+                            node.services().watchAll(changed -> node.services().localChecks().stream()
+                                    .filter(check -> check.output().contains("127.0.0.1"))
+                                    .forEach(check -> output.complete(check.output())));
+                            Check first = of.apply(server.getLocalPort()).withInitialStatus(HealthStatus.WARNING);
+                            node.services().register(Service.of("web", 80), first).get();
+                            try (Socket check = server.accept()) {
+                                check.getOutputStream().write("HTTP/1.1 204 No Content\\r\\n\\r\\n".getBytes());
+                                return output.get();
+                            }
+                        } catch (ExecutionException refused) {
+                            return refused.getMessage();
                         }
                     }
 
@@ -61,6 +89,13 @@ class ModulePathIT {
 
         String said = run("java", "--module-path", LIBRARIES + File.pathSeparator + classes, "-m", "shop/shop.Main");
         assertTrue(said.contains("dev.hearsay: 2 members, 3 sold"), said);
+        assertTrue(said.contains("204 No Content"), said);
+        assertTrue(said.contains("gRPC checks need io.netty:netty-codec-http2"), said);
+        assertTrue(said.contains("requires io.netty.codec.http2;"), said);
+
+        String withCodecs = String.join(File.pathSeparator, LIBRARIES, System.getProperty("optional"), "" + classes);
+        said = run("java", "--module-path", withCodecs, "--add-modules=io.netty.codec.http2", "-m", "shop/shop.Main");
+        assertTrue(said.contains("not valid HTTP/2"), said);
     }
 
     private String run(String tool, String... arguments) throws Exception {

@@ -1,0 +1,118 @@
+package dev.hearsay.net.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hearsay.api.node.service.CheckRunner.Result;
+import dev.hearsay.api.service.CheckTarget;
+import dev.hearsay.api.service.HealthStatus;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import java.io.IOException;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** One HTTP/1.1 request. The status code decides, even if the body then breaks off, as in Consul. */
+final class HttpExchange extends Exchange {
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    private final CheckTarget.Http target;
+    private final HttpResponseParser response;
+
+    HttpExchange(CheckTarget.Http target, CompletableFuture<Result> result) {
+        super(Endpoint.of(target), result);
+        this.target = target;
+        this.response = new HttpResponseParser(target.method().equals("HEAD"));
+    }
+
+    /** Leaves out the query, which may hold a token. */
+    @Override
+    String title() {
+        return "HTTP " + target.method() + " " + target.uri().getScheme() + "://" + host()
+                + target.uri().getRawPath();
+    }
+
+    private String host() {
+        String authority = target.uri().getRawAuthority();
+        return authority.substring(authority.lastIndexOf('@') + 1);
+    }
+
+    @Override
+    void ask(Channel channel) throws GeneralSecurityException {
+        if (target.uri().getScheme().equalsIgnoreCase("https")) {
+            channel.pipeline().addLast(Tls.handler(endpoint(), target.tlsSkipVerify(), "http/1.1"));
+        }
+        channel.pipeline().addLast(new Reader<>(ByteBuf.class) {
+            @Override
+            protected void channelRead0(ChannelHandlerContext context, ByteBuf bytes) throws IOException {
+                if (response.read(bytes)) {
+                    judge("");
+                }
+            }
+        });
+        channel.writeAndFlush(Unpooled.copiedBuffer(request(), UTF_8))
+                .addListener(ChannelFutureListener.FIRE_EXCEPTION_ON_FAILURE);
+    }
+
+    /** {@link CheckTarget.Http} has refused line breaks everywhere but in the body. */
+    private String request() {
+        URI uri = URI.create(target.uri().toASCIIString());
+        String path = uri.getRawPath().isEmpty() ? "/" : uri.getRawPath();
+        String query = uri.getRawQuery() == null ? "" : "?" + uri.getRawQuery();
+        StringBuilder head = new StringBuilder(target.method() + " " + path + query + " HTTP/1.1\r\n");
+        headers().forEach((name, values) -> values.forEach(value -> head.append(name + ": " + value + "\r\n")));
+        return head + "\r\n" + target.body();
+    }
+
+    private Map<String, List<String>> headers() {
+        Map<String, List<String>> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        target.headers()
+                .forEach((name, values) ->
+                        headers.computeIfAbsent(name, any -> new ArrayList<>()).addAll(values));
+        headers.putIfAbsent("Host", List.of(host()));
+        headers.putIfAbsent("User-Agent", List.of(USER_AGENT));
+        headers.putIfAbsent("Accept", List.of("text/plain, text/*, */*"));
+        headers.putIfAbsent("Connection", List.of("close"));
+        String authority = target.uri().getAuthority();
+        if (authority.contains("@")) {
+            String user = authority.substring(0, authority.lastIndexOf('@'));
+            byte[] credentials = (user.contains(":") ? user : user + ":").getBytes(UTF_8);
+            headers.putIfAbsent(
+                    "Authorization", List.of("Basic " + Base64.getEncoder().encodeToString(credentials)));
+        }
+        // The body alone decides how it is framed.
+        headers.remove("Transfer-Encoding");
+        headers.remove("Content-Length");
+        if (!target.body().isEmpty() || Set.of("POST", "PUT", "PATCH").contains(target.method())) {
+            headers.put("Content-Length", List.of(String.valueOf(target.body().getBytes(UTF_8).length)));
+        }
+        return headers;
+    }
+
+    @Override
+    void fail(String why) {
+        if (response.hasHead()) {
+            judge(response.endsAtClose() ? "" : " (the body is incomplete)");
+        } else {
+            super.fail(why);
+        }
+    }
+
+    private void judge(String note) {
+        int code = response.code();
+        HealthStatus failure = code == TOO_MANY_REQUESTS ? HealthStatus.WARNING : HealthStatus.CRITICAL;
+        String redirect = code / 100 == 3 ? " (redirects are not followed)" : "";
+        finish(
+                code / 100 == 2 ? HealthStatus.PASSING : failure,
+                response.status() + redirect + note + " Output: " + response.body());
+    }
+}

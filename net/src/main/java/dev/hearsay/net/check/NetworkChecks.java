@@ -1,0 +1,85 @@
+package dev.hearsay.net.check;
+
+import dev.hearsay.api.node.service.CheckRunner.Result;
+import dev.hearsay.api.service.CheckTarget;
+import dev.hearsay.net.transport.Transport;
+import io.netty.channel.EventLoop;
+import io.netty.channel.EventLoopGroup;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+
+/** Runs a bounded number of {@link Exchange}s on an event loop of their own, where TLS handshakes cannot delay a node. Thread-safe. */
+@SuppressWarnings("FutureReturnValueIgnored") // Each outcome arrives in the result of its run.
+final class NetworkChecks {
+    private final EventLoopGroup group;
+    private final EventLoop loop;
+    private final Dialer dialer;
+
+    // Only the loop touches these.
+    private final Set<Run> waiting = new LinkedHashSet<>();
+    private int free;
+
+    private record Run(CheckTarget target, Duration timeout, CompletableFuture<Result> result) {}
+
+    NetworkChecks(Transport transport, ThreadFactory threads, int limit) {
+        this.group = transport.loops(1, threads);
+        this.loop = group.next();
+        this.dialer = new Dialer(transport, loop, threads);
+        this.free = limit;
+    }
+
+    CompletableFuture<Result> run(CheckTarget target, Duration timeout) {
+        Run run = new Run(target, timeout, new CompletableFuture<>());
+        loop.execute(() -> {
+            waiting.add(run);
+            run.result.whenCompleteAsync((result, failure) -> ended(run), loop);
+            startNext();
+        });
+        return run.result;
+    }
+
+    private void ended(Run run) {
+        if (!waiting.remove(run)) {
+            free++;
+            startNext();
+        }
+    }
+
+    private void startNext() {
+        if (free == 0 || waiting.isEmpty()) {
+            return;
+        }
+        Run run = waiting.iterator().next();
+        waiting.remove(run);
+        free--;
+        try {
+            Exchange exchange = exchange(run);
+            Future<?> timer =
+                    loop.schedule(() -> exchange.timeOut(run.timeout), run.timeout.toNanos(), TimeUnit.NANOSECONDS);
+            exchange.onEnd(loop, () -> timer.cancel(false));
+            dialer.dial(exchange, run.timeout);
+        } catch (RuntimeException | LinkageError e) {
+            run.result.completeExceptionally(e);
+        }
+    }
+
+    private static Exchange exchange(Run run) {
+        if (run.target instanceof CheckTarget.Http http) {
+            return new HttpExchange(http, run.result);
+        }
+        if (run.target instanceof CheckTarget.Grpc grpc) {
+            return new GrpcExchange(grpc, run.result);
+        }
+        return new TcpExchange((CheckTarget.Tcp) run.target, run.result);
+    }
+
+    void close() {
+        dialer.close();
+        group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,25 @@
+package dev.hearsay.net.check;
+
+import dev.hearsay.api.node.service.CheckRunner.Result;
+import dev.hearsay.api.service.CheckTarget;
+import dev.hearsay.api.service.HealthStatus;
+import io.netty.channel.Channel;
+import java.util.concurrent.CompletableFuture;
+
+/** Passes when the connection is accepted. */
+final class TcpExchange extends Exchange {
+    TcpExchange(CheckTarget.Tcp target, CompletableFuture<Result> result) {
+        super(new Endpoint(target.host(), target.port()), result);
+    }
+
+    @Override
+    String title() {
+        return "TCP connect " + endpoint();
+    }
+
+    @Override
+    void ask(Channel channel) {
+        finish(HealthStatus.PASSING, "Success");
+        var unused = channel.close();
+    }
+}
