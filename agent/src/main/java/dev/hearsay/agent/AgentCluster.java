@@ -1,5 +1,8 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.service.AgentServices;
 import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -11,12 +14,13 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.node.NodeCluster;
-import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -27,16 +31,21 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node as those see it who command the agent: a node that keeps its tags for the next start. They are written once they
+ * The node as those see it who command the agent: a node that keeps its tags and services for the next start. They are written once they
  * are in effect; if that fails, they stay in effect, and whoever changed them is told.
  */
 final class AgentCluster implements Cluster {
     private final NodeCluster<?> node;
     private final @Nullable TagsFile tagsFile;
+    private final AgentSettings settings;
 
-    AgentCluster(NodeCluster<?> node, @Nullable TagsFile tagsFile) {
+    /** Made on first use, so that an agent without services pays nothing for them. */
+    private volatile @Nullable AgentServices services;
+
+    AgentCluster(NodeCluster<?> node, AgentSettings settings) {
         this.node = node;
-        this.tagsFile = tagsFile;
+        this.settings = settings;
+        this.tagsFile = settings.has(Setting.TAGS_FILE) ? new TagsFile(settings.file(Setting.TAGS_FILE)) : null;
     }
 
     @Override
@@ -55,8 +64,28 @@ final class AgentCluster implements Cluster {
     }
 
     @Override
-    public Services services() {
-        return node.services();
+    public AgentServices services() {
+        AgentServices made = services;
+        return made == null ? makeServices() : made;
+    }
+
+    private synchronized AgentServices makeServices() {
+        if (services == null) {
+            services = new AgentServices(node.services(), servicesFile(), settings.scriptChecks());
+        }
+        return services;
+    }
+
+    private @Nullable Path servicesFile() {
+        return settings.has(Setting.SERVICES_FILE) ? settings.file(Setting.SERVICES_FILE) : null;
+    }
+
+    /** Offers the configured and the saved services, if there are any; see {@link AgentServices#start}. */
+    void startServices() {
+        Path file = servicesFile();
+        if (settings.on(Setting.STATE) && (settings.has(Setting.SERVICES) || (file != null && Files.exists(file)))) {
+            services().start(settings.services());
+        }
     }
 
     @Override
@@ -166,6 +195,10 @@ final class AgentCluster implements Cluster {
 
     @Override
     public void close() {
+        AgentServices made = services;
+        if (made != null) {
+            made.close();
+        }
         node.close();
     }
 }

@@ -4,8 +4,8 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
-import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.core.Versions;
 
@@ -28,6 +28,7 @@ final class NodeStart {
                 .wire(settings.wire())
                 .versions(versions(settings.number(Setting.PROTOCOL)))
                 .validateNames(settings.on(Setting.VALIDATE_NODE_NAMES))
+                .scriptChecks(settings.scriptChecks() != ScriptChecks.OFF)
                 .state(settings.state());
         if (settings.has(Setting.NODE)) {
             builder.name(settings.text(Setting.NODE));
@@ -49,8 +50,14 @@ final class NodeStart {
         if (settings.has(Setting.SNAPSHOT)) {
             builder.snapshotFile(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN));
         }
-        TagsFile tags = settings.has(Setting.TAGS_FILE) ? new TagsFile(settings.file(Setting.TAGS_FILE)) : null;
-        return new AgentCluster((NodeCluster<?>) builder.start(), tags);
+        AgentCluster cluster = new AgentCluster((NodeCluster<?>) builder.start(), settings);
+        try {
+            cluster.startServices();
+        } catch (HearsayException e) {
+            cluster.close();
+            throw e;
+        }
+        return cluster;
     }
 
     private static Versions versions(int protocol) {

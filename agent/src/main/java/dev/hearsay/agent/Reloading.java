@@ -8,7 +8,7 @@ import dev.hearsay.agent.handler.EventHandlers;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.LogLevel;
-import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Registration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,11 +23,11 @@ final class Reloading {
     private static final Logger LOG = LoggerFactory.getLogger(Reloading.class);
 
     private final ConfigSource source;
-    private final Cluster cluster;
+    private final AgentCluster cluster;
     private final EventHandlers handlers;
     private final CurrentSettings current;
 
-    Reloading(ConfigSource source, Cluster cluster, EventHandlers handlers, CurrentSettings current) {
+    Reloading(ConfigSource source, AgentCluster cluster, EventHandlers handlers, CurrentSettings current) {
         this.source = source;
         this.cluster = cluster;
         this.handlers = handlers;
@@ -64,6 +64,14 @@ final class Reloading {
         if (!cluster.self().tags().equals(now.tags())) {
             changes.add("tags, now " + now.tags());
             changeTags(now.tags());
+        }
+        if (before.has(Setting.SERVICES) || now.has(Setting.SERVICES)) {
+            List<Registration> offered = cluster.services().registrations();
+            cluster.services().reload(now.services()).forEach(refusal -> LOG.error("Failed to reload {}", refusal));
+            if (!before.services().equals(now.services())
+                    || !offered.equals(cluster.services().registrations())) {
+                changes.add("services and checks");
+            }
         }
         LOG.info("Reloaded: {}", changes.isEmpty() ? "nothing has changed" : String.join("; ", changes));
     }

@@ -31,7 +31,7 @@ import picocli.CommandLine.Unmatched;
             "Runs an agent: one member of a cluster. It finds the others through any member given with -join, tells when "
                     + "one of them appears, fails or leaves, and answers the other commands. It runs until Ctrl-C, which "
                     + "leaves the cluster; SIGTERM stops it without a word, as a crash would. SIGHUP has it read its "
-                    + "configuration files again: log level, tags and event handlers.",
+                    + "configuration files again: log level, tags, services and event handlers.",
             ""
         },
         footer = {

@@ -44,6 +44,7 @@ public final class Cli {
             "reachability",
             "register",
             "rtt",
+            "services",
             "set",
             "sim",
             "state",
@@ -147,6 +148,7 @@ public final class Cli {
             case "reachability" -> new ReachabilityCommand(out, err);
             case "register" -> new RegisterCommand(out, err);
             case "rtt" -> new RttCommand(out, err);
+            case "services" -> new ServicesCommand(out, err);
             case "set" -> new SetCommand(out, err);
             case "sim" -> new SimCommand(out, err);
             case "state" -> new StateCommand(out, err);
@@ -254,7 +256,7 @@ public final class Cli {
                 Usage: hearsay [--version] [--help] <command> [<args>]
 
                 Finds other processes by gossip, and tells which of them are alive. Commands and flags are Serf's, but for
-                those about what all members share.
+                those about services and what all members share.
 
                 To see it work:
                     demo            Starts five agents, kills one, and shows how the others notice
@@ -277,6 +279,9 @@ public final class Cli {
                     event           Tells all members that something happened
                     query           Asks the members something, and shows their answers
                     tags            Changes what the agent says about itself
+
+                To find services:
+                    services        Lists, registers and watches services, and shows their health
 
                 To share with them:
                     state           Shows what all members share, and changes what this one tells of itself

@@ -21,16 +21,10 @@ public final class GoJson {
         return out.toString();
     }
 
-    /** In one line: a map of texts, numbers and flags, for lines that each are JSON. */
+    /** In one line, for lines that each are JSON. */
     static String line(Map<String, ?> map) {
-        StringBuilder out = new StringBuilder("{");
-        map.forEach((name, value) -> {
-            out.append(out.length() == 1 ? "" : ", ");
-            quote(out, name);
-            out.append(": ");
-            write(out, value, "");
-        });
-        return out.append('}').toString();
+        // A line feed in a text is escaped, so each one here is layout.
+        return show(map).replaceAll(",\n *", ", ").replaceAll("\n *", "");
     }
 
     private static void write(StringBuilder out, Object value, String newline) {

@@ -8,13 +8,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command about shared state: its first word says what to do, the others with what. */
+/** A command about shared state or services: its first word says what to do, the others with what. */
 abstract class SharedCommand extends ClientCommand {
     /**
      * What can be done.
      *
      * @param name the first word
-     * @param words the others; those in brackets may be left out
+     * @param words the others; those in brackets may be left out, and a last one with dots may be repeated
      * @param doing for the error line
      */
     record Verb(String name, List<String> words, String doing) {
@@ -25,6 +25,10 @@ abstract class SharedCommand extends ClientCommand {
         /** Whether the last word is a value. */
         boolean takesValue() {
             return words.contains("VALUE") || words.contains("ELEMENT");
+        }
+
+        boolean repeats() {
+            return !words.isEmpty() && words.get(words.size() - 1).contains("...");
         }
 
         /** The words that may be left out come last. */
@@ -75,6 +79,11 @@ abstract class SharedCommand extends ClientCommand {
         return verb.name();
     }
 
+    /** The words behind the first. */
+    final List<String> args() {
+        return args;
+    }
+
     /** A word behind the first, from 0; empty if it was left out. */
     final String arg(int at) {
         return at < args.size() ? args.get(at) : "";
@@ -86,8 +95,9 @@ abstract class SharedCommand extends ClientCommand {
         List<String> words = words();
         String first = words.isEmpty() ? "" : words.get(0);
         Verb written = find(first);
-        Verb meant = written == null && !words.isEmpty() ? find(implied()) : written;
-        if (meant == null) {
+        Verb meant = written == null ? find(implied()) : written;
+        if (meant == null
+                || (words.isEmpty() && meant.optional() < meant.words().size())) {
             String all = verbs.stream().map(Verb::name).collect(Collectors.joining(", "));
             throw new UsageException(
                     first.isEmpty()
@@ -102,7 +112,7 @@ abstract class SharedCommand extends ClientCommand {
 
     private void refuseOtherCount(Verb meant) throws UsageException {
         int most = meant.words().size() - (valueByFlag() && meant.takesValue() ? 1 : 0);
-        if (args.size() < most - meant.optional() || args.size() > most) {
+        if (args.size() < most - meant.optional() || (args.size() > most && !meant.repeats())) {
             throw new UsageException("'" + name + " " + meant.name() + "' takes "
                     + (most == 0 ? "no words" : String.join(" ", meant.words().subList(0, most))) + ", not "
                     + args.size() + (args.size() == 1 ? " word" : " words")

@@ -1,6 +1,8 @@
 package dev.hearsay.agent.config;
 
 import dev.hearsay.agent.HostPort;
+import dev.hearsay.agent.service.ConfiguredServices;
+import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.ConfigBuilder;
 import dev.hearsay.core.HeartbeatConfig;
@@ -126,6 +128,19 @@ public final class AgentSettings {
     @SuppressWarnings("unchecked")
     public Map<String, String> tags() {
         return has(Setting.TAGS) ? value(Setting.TAGS, Map.class) : Map.of();
+    }
+
+    /** The services and checks that the files define. */
+    public ConfiguredServices services() {
+        return has(Setting.SERVICES) ? value(Setting.SERVICES, ConfiguredServices.class) : ConfiguredServices.NONE;
+    }
+
+    /** Who may register a check that runs a program. */
+    public ScriptChecks scriptChecks() {
+        if (on(Setting.ENABLE_SCRIPT_CHECKS)) {
+            return ScriptChecks.ALL;
+        }
+        return on(Setting.ENABLE_LOCAL_SCRIPT_CHECKS) ? ScriptChecks.LOCAL : ScriptChecks.OFF;
     }
 
     /** How the node behaves. */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import dev.hearsay.agent.GoDuration;
+import dev.hearsay.api.service.Services;
 import dev.hearsay.experiment.NearestWord;
 import dev.hearsay.experiment.UnicodeText;
 import java.io.IOException;
@@ -36,12 +37,15 @@ final class ConfigFile {
     /** Longest file. */
     static final int MAX_BYTES = 1 << 20;
 
+    static final String NO_ALIAS = "an alias (*name) is not understood here: write the value";
+
     private static final String YAML_OBJECT = "an object, key: value, with a blank behind the colon";
 
     private final Path file;
     private final JsonParser parser;
     private final Mistakes mistakes;
     private final Map<Setting, RawValue> values = new LinkedHashMap<>();
+    private final List<RawValue> definitions = new ArrayList<>();
     /** What stands before the keys of the object being read, as "mdns."; empty for the whole file's. */
     private String group = "";
     /** The key being read, for error lines; empty before the first. */
@@ -97,7 +101,7 @@ final class ConfigFile {
         } catch (JsonProcessingException e) {
             mistakes.add(malformed(e));
         }
-        return values.values();
+        return Stream.concat(values.values().stream(), definitions.stream()).toList();
     }
 
     /** Reads up to the end of the object that has just begun. */
@@ -121,9 +125,32 @@ final class ConfigFile {
             } else {
                 mistakes.add(at(line, "there is no such setting" + meant()));
             }
-            // What is left of a value that is wrong.
-            while (parser.getParsingContext() != object) {
-                parser.nextToken();
+            skipTo(object);
+        }
+    }
+
+    /** Skips what is left of a value that is wrong. */
+    private void skipTo(JsonStreamContext outer) throws IOException {
+        while (parser.getParsingContext() != outer) {
+            parser.nextToken();
+        }
+    }
+
+    private void readDefinitions(Setting setting) throws IOException, ConfigException {
+        if (parser.currentToken() == JsonToken.START_OBJECT) {
+            definitions.add(new DefinitionParser(file, parser, setting).read());
+            return;
+        }
+        JsonStreamContext list = parser.getParsingContext();
+        for (int count = 0; parser.nextToken() != JsonToken.END_ARRAY; count++) {
+            if (count == Services.MAX_CHECKS) {
+                throw wrong(DefinitionMerger.LIMITS);
+            }
+            try {
+                definitions.add(new DefinitionParser(file, parser, setting).read());
+            } catch (ConfigException e) {
+                mistakes.add(setting, e);
+                skipTo(list);
             }
         }
     }
@@ -150,9 +177,14 @@ final class ConfigFile {
             case SWITCH -> token.isBoolean();
             case LIST -> token == JsonToken.START_ARRAY;
             case PAIRS -> token == JsonToken.START_OBJECT;
+            case DEFINITIONS -> token.isStructStart();
         };
         if (!fits) {
             throw wrong("expected: " + setting.kind().text() + hint(setting.kind()));
+        }
+        if (setting.kind() == Kind.DEFINITIONS) {
+            readDefinitions(setting);
+            return;
         }
         List<String> texts = new ArrayList<>();
         Map<String, String> pairs = new LinkedHashMap<>();
@@ -170,7 +202,7 @@ final class ConfigFile {
             refuseAlias();
             texts.add(scalar(setting.kind()));
         }
-        RawValue value = new RawValue(setting, key, place(line), List.copyOf(texts), pairs);
+        RawValue value = new RawValue(setting, key, place(line), List.copyOf(texts), pairs, null);
         if (!saysNothing(value)) {
             values.put(setting, value);
         }
@@ -202,7 +234,7 @@ final class ConfigFile {
 
     private void refuseAlias() throws IOException, ConfigException {
         if (parser instanceof YAMLParser yaml && yaml.isCurrentAlias()) {
-            throw wrong("an alias (*name) is not understood here: write the value");
+            throw wrong(NO_ALIAS);
         }
     }
 
@@ -213,7 +245,7 @@ final class ConfigFile {
             case TEXT -> value.text().isEmpty();
             case TIME -> value.text().isEmpty() || (!zeroCounts && GoDuration.isZero(value.text()));
             case NUMBER -> !zeroCounts && value.text().equals("0");
-            case SWITCH -> false;
+            case SWITCH, DEFINITIONS -> false;
             case LIST -> value.texts().isEmpty();
             case PAIRS -> value.pairs().isEmpty();
         };
@@ -226,6 +258,7 @@ final class ConfigFile {
             case NUMBER -> ", without quotes, as 5";
             case SWITCH -> ", without quotes";
             case LIST -> ", as [\"one\", \"two\"]";
+            case DEFINITIONS -> ", as {\"name\": \"web\", ...}";
             case PAIRS -> ", as {\"role\": \"web\"}";
         };
     }

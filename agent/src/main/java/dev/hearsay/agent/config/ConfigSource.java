@@ -1,5 +1,6 @@
 package dev.hearsay.agent.config;
 
+import dev.hearsay.agent.service.ConfiguredServices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -49,6 +50,15 @@ public final class ConfigSource {
     public List<EffectiveSetting> effective() throws ConfigException {
         SettingsBuilder collected = collect();
         return EffectiveSetting.list(collected.build(), collected.written());
+    }
+
+    /**
+     * Reads only the services and checks that the files define.
+     *
+     * @throws ConfigException as {@link #read}
+     */
+    public ConfiguredServices services() throws ConfigException {
+        return collect().buildServices();
     }
 
     private SettingsBuilder collect() throws ConfigException {

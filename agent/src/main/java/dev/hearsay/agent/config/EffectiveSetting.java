@@ -33,7 +33,7 @@ public record EffectiveSetting(String name, String value, String from) {
             for (Setting setting : Setting.values()) {
                 if (setting == Setting.TAGS) {
                     settings.tags().forEach((name, value) -> add("tags." + name, value, tagFrom(name)));
-                } else if (setting.kind() == Kind.LIST) {
+                } else if (setting.kind() == Kind.LIST || setting.kind() == Kind.DEFINITIONS) {
                     written.getOrDefault(setting, List.of())
                             .forEach(given -> given.texts().forEach(text -> add(name(setting), text, given)));
                 } else if (setting != Setting.ROLE) {
@@ -73,6 +73,8 @@ public record EffectiveSetting(String name, String value, String from) {
                 case RECONNECT_INTERVAL -> time(settings.config().reconnectIntervalNanos());
                 case RECONNECT_TIMEOUT -> time(settings.config().reapFailedAfterNanos());
                 case TOMBSTONE_TIMEOUT -> time(settings.config().reapLeftAfterNanos());
+                case SERVICES_FILE ->
+                    settings.has(setting) ? settings.file(setting).toString() : null;
                 case STATE_RATE -> String.valueOf(settings.state().bytesPerSecond());
                 case ENABLE_COMPRESSION -> String.valueOf(settings.on(setting));
                 default -> null;

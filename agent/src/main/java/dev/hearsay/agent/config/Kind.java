@@ -13,7 +13,9 @@ public enum Kind {
     /** Texts; a flag is repeated. Those of several files and flags come one after the other. */
     LIST("list of texts"),
     /** Texts by name, {@code name=value} as a flag. A later one replaces an earlier one of the same name. */
-    PAIRS("texts by name");
+    PAIRS("texts by name"),
+    /** Services or checks in Consul's form. Those of several files add up. */
+    DEFINITIONS("object or list of objects");
 
     private final String text;
 

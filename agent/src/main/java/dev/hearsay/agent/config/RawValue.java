@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The value of a setting as somebody wrote it, and where. What is wrong with it is said in one line that names the place, the
@@ -18,19 +19,26 @@ import java.util.function.Function;
  * @param where the file and the line, as {@code "agent.json, line 3"}; empty for the command line
  * @param texts the value: one text, or a list
  * @param pairs the value of one with names; empty for others
+ * @param definition a service or a check, parsed; null for other kinds
  */
-record RawValue(Setting setting, String name, String where, List<String> texts, Map<String, String> pairs) {
+record RawValue(
+        Setting setting,
+        String name,
+        String where,
+        List<String> texts,
+        Map<String, String> pairs,
+        @Nullable Object definition) {
     /** How much of a wrong value an error repeats. */
     private static final int SHOWN = 100;
 
     /** A flag of the command line. */
     static RawValue flag(Setting setting, List<String> texts) {
-        return new RawValue(setting, setting.flag(), "", texts, Map.of());
+        return new RawValue(setting, setting.flag(), "", texts, Map.of(), null);
     }
 
     /** The value that the setting has when nobody says anything. */
     static RawValue initial(Setting setting) {
-        return new RawValue(setting, setting.key(), "", List.of(setting.initial()), Map.of());
+        return new RawValue(setting, setting.key(), "", List.of(setting.initial()), Map.of(), null);
     }
 
     /** Whether a flag gave it. */

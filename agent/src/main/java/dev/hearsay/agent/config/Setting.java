@@ -2,6 +2,7 @@ package dev.hearsay.agent.config;
 
 import static dev.hearsay.agent.config.SettingRow.address;
 import static dev.hearsay.agent.config.SettingRow.choice;
+import static dev.hearsay.agent.config.SettingRow.definitions;
 import static dev.hearsay.agent.config.SettingRow.file;
 import static dev.hearsay.agent.config.SettingRow.list;
 import static dev.hearsay.agent.config.SettingRow.number;
@@ -139,6 +140,28 @@ public enum Setting {
                     "-probe-addr",
                     "HOST:PORT|off",
                     "Where to answer /livez, /readyz and /metrics, without a token, for Kubernetes and Prometheus.")),
+    SERVICE(definitions("service")
+            .key("A service that this member offers, in Consul's form.")
+            .example("{name: web, port: 8080, check: {http: 'http://localhost:8080/health', interval: 10s}}")),
+    SERVICES(definitions("services")
+            .key("Several services.")
+            .example("[{name: db, port: 5432}, {name: cache, port: 6379}]")),
+    CHECK(definitions("check")
+            .key("A health check of the whole member, or of the service that it names.")
+            .example("{name: ssh, tcp: 'localhost:22', interval: 10s}")),
+    CHECKS(definitions("checks").key("Several checks.").example("[{name: backup, ttl: 25h}]")),
+    SERVICES_FILE(file("services_file")
+            .flag(
+                    "-services-file",
+                    "FILE",
+                    "Keeps what clients register, for the next start. Default: beside -snapshot, -state-file or -tags-file.")
+            .example("/var/lib/hearsay/snapshot.services")),
+    ENABLE_LOCAL_SCRIPT_CHECKS(onOff("enable_local_script_checks", false)
+            .flag("-enable-local-script-checks", "Allows checks in configuration files to run programs.")),
+    ENABLE_SCRIPT_CHECKS(onOff("enable_script_checks", false)
+            .flag(
+                    "-enable-script-checks",
+                    "Allows all checks to run programs. Every client can then run commands as the agent's user.")),
     CONSUL_ADDR(address("consul_addr", "off", 8500)
             .orOff()
             .flag("-consul-addr", "HOST:PORT|off", "Where to answer Consul's HTTP API, usually 127.0.0.1:8500.")),

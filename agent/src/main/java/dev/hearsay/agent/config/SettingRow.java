@@ -106,6 +106,11 @@ final class SettingRow {
         return new SettingRow(key, Kind.PAIRS, "", RawValue::named);
     }
 
+    /** Services or checks. All such rows together make one value, that of {@link Setting#SERVICES}. */
+    static SettingRow definitions(String key) {
+        return new SettingRow(key, Kind.DEFINITIONS, "", value -> null).reloaded();
+    }
+
     /** Makes something else of the text; the message of an {@link IllegalArgumentException} is the rule that it breaks. */
     SettingRow as(Function<String, ?> parser) {
         reader = value -> value.parse(value.text(), parser);

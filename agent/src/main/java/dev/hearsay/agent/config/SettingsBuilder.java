@@ -2,6 +2,8 @@ package dev.hearsay.agent.config;
 
 import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.HostPort;
+import dev.hearsay.agent.service.ConfiguredServices;
+import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.agent.state.TokenFile;
@@ -11,6 +13,7 @@ import dev.hearsay.net.host.LocalAddress;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,6 +105,8 @@ final class SettingsBuilder {
             mistakes.check(() -> resolve(Setting.DNS_ADDR), Setting.DNS_ADDR);
         }
         mistakes.check(this::mdns, Setting.DISCOVER, Setting.MDNS_IFACE);
+        mistakes.check(this::services, Setting.STATE, Setting.ENABLE_SCRIPT_CHECKS, Setting.ENABLE_LOCAL_SCRIPT_CHECKS);
+        mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
         if (settings.on(Setting.REJOIN) && !settings.has(Setting.SNAPSHOT)) {
             warnings.add("Warning: 'RejoinAfterLeave' enabled without snapshot file");
@@ -114,6 +120,61 @@ final class SettingsBuilder {
             values.put(Setting.RESTART_TIME, grace);
         }
         return settings;
+    }
+
+    /**
+     * Only the services and checks, for a command that sends them to an agent. That agent decides about scripts.
+     *
+     * @throws ConfigException if there is any mistake
+     */
+    ConfiguredServices buildServices() throws ConfigException {
+        ConfiguredServices services = new DefinitionMerger(ScriptChecks.ALL, mistakes).merge(definitions());
+        mistakes.refuse();
+        return services;
+    }
+
+    private List<RawValue> definitions() {
+        List<RawValue> all = new ArrayList<>();
+        for (Setting setting : List.of(Setting.SERVICE, Setting.SERVICES, Setting.CHECK, Setting.CHECKS)) {
+            all.addAll(written.getOrDefault(setting, List.of()));
+        }
+        return all;
+    }
+
+    private void services() throws ConfigException {
+        List<RawValue> definitions = definitions();
+        if (!definitions.isEmpty()) {
+            values.put(Setting.SERVICES, new DefinitionMerger(settings.scriptChecks(), mistakes).merge(definitions));
+            if (!settings.on(Setting.STATE)) {
+                throw new ConfigException(definitions.get(0).origin() + " needs shared state, which "
+                        + origin(Setting.STATE) + " turns off");
+            }
+        }
+    }
+
+    /** By default it lies beside another file of this agent. An existing one wins, so that adding a setting loses nothing. */
+    private void servicesFile() throws ConfigException {
+        List<Path> others = Stream.of(Setting.SNAPSHOT, Setting.STATE_FILE, Setting.TAGS_FILE)
+                .filter(settings::has)
+                .map(setting -> settings.file(setting).toAbsolutePath())
+                .toList();
+        if (settings.has(Setting.SERVICES_FILE)) {
+            Path file = settings.file(Setting.SERVICES_FILE);
+            if (others.contains(file.toAbsolutePath())) {
+                throw invalid(
+                        Setting.SERVICES_FILE,
+                        file.toString(),
+                        "another setting names that file: choose one of its own");
+            }
+            return;
+        }
+        List<Path> places =
+                others.stream().map(other -> Path.of(other + ".services")).toList();
+        Stream<Path> possible =
+                places.stream().filter(file -> Files.notExists(file.getParent()) || Files.isWritable(file.getParent()));
+        Stream.concat(places.stream().filter(Files::exists), possible)
+                .findFirst()
+                .ifPresent(file -> values.put(Setting.SERVICES_FILE, file));
     }
 
     private void compression() throws ConfigException {

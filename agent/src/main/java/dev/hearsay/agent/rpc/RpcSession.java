@@ -132,6 +132,7 @@ final class RpcSession {
             case MONITOR -> begin(subscriptions.monitor(seq, body), seq);
             case STATE_LIST -> context.state().list(new StateRequest(body), part -> reply(seq, "", part));
             case STATE_WATCH -> begin(subscriptions.watchState(seq, body), seq);
+            case SERVICES_WATCH -> subscriptions.watchServices(seq, body);
             case STOP -> {
                 subscriptions.stop(body.number("Stop"));
                 reply(seq, "", null);

@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.EventNames;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogLine;
@@ -10,6 +11,7 @@ import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.UserEvent;
+import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,20 @@ final class RpcSubscriptions implements AutoCloseable {
             queue.stop();
         });
         return queue;
+    }
+
+    /**
+     * Replies, and then tells the client of the instances of a service, or of all services.
+     *
+     * @throws RpcException if the client already has such a stream or too many
+     */
+    void watchServices(long seq, RpcMap body) throws RpcException, IOException {
+        refuseOneMore(seq);
+        ServiceStream stream = new ServiceStream(context.cluster().services(), body.text("Name"), sender(seq));
+        sender.send(seq, "", null);
+        Thread thread = DaemonThreads.named("rpc-services-watch").newThread(stream);
+        streams.put(seq, thread::interrupt);
+        thread.start();
     }
 
     private void refuseOneMore(long seq) throws RpcException {

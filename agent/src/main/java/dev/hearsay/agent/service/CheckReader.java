@@ -80,20 +80,17 @@ final class CheckReader {
         return check(fields.strict() ? fields.either("id", "check_id") : "check_id");
     }
 
-    /** Reads a check that names its service. Its id and its name are each other's default. */
+    /** Reads a check that names its service. */
     CheckDefinition standalone() {
         Check check = check(fields.either("id", "check_id"));
-        String id = check.id().isEmpty() ? check.name() : check.id();
-        if (id.isEmpty()) {
+        if (check.id().isEmpty() && check.name().isEmpty()) {
             throw fields.mistake("Missing check name");
         }
         String serviceId = fields.text("service_id");
         if (serviceId.isEmpty() && !check.policy().deregisterAfter().isZero()) {
             throw fields.mistake("deregister_critical_service_after", "the check has no service: add service_id");
         }
-        return new CheckDefinition(
-                serviceId,
-                fields.at("name", () -> check.withId(id).withName(check.name().isEmpty() ? id : check.name())));
+        return new CheckDefinition(serviceId, fields.at("name", () -> CheckDefinition.named(check)));
     }
 
     private Check check(String idField) {

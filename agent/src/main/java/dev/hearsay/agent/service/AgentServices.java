@@ -1,0 +1,242 @@
+package dev.hearsay.agent.service;
+
+import dev.hearsay.HearsayException;
+import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Registration;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The node's services as the agent's clients see them. Look-ups go straight to the node. Changes go in order through the {@link Registrar}
+ * on one thread, where their futures complete once they are saved. A change that cannot be saved stays in effect, and fails with
+ * {@link IllegalStateException}. Thread-safe.
+ */
+public final class AgentServices implements Services, AutoCloseable {
+    /** How many changes may wait for the disk. Further ones are refused. */
+    private static final int MAX_PENDING = 4096;
+
+    /** Collects the changes of the catalog, so that a burst costs one comparison with the saved services. */
+    private static final long SWEEP_DELAY_MILLIS = 500;
+
+    private static final long CLOSE_SECONDS = 5;
+
+    private final Services node;
+    private final @Nullable Path file;
+    private final ScriptChecks scripts;
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, DaemonThreads.named("services"));
+    private final Semaphore room = new Semaphore(MAX_PENDING);
+    private final AtomicBoolean sweepDue = new AtomicBoolean();
+
+    // Made on the thread with the first change, so an agent that only looks up has neither.
+    private @Nullable Registrar registrar;
+    private Runnable release = () -> {};
+
+    /** Wraps the node's services. With a null file, nothing survives a restart. */
+    public AgentServices(Services node, @Nullable Path file, ScriptChecks scripts) {
+        this.node = node;
+        this.file = file;
+        this.scripts = scripts;
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    /**
+     * Offers the configured and the saved services. If the file exists, call it before any change. Blocks.
+     *
+     * @throws HearsayException if the node refuses a configured service, or if the file cannot be used
+     */
+    public void start(ConfiguredServices configured) {
+        try {
+            run(() -> registrar().start(configured)).join();
+        } catch (CompletionException e) {
+            throw new HearsayException(String.valueOf(Registrar.cause(e).getMessage()), e);
+        }
+    }
+
+    /** Follows the configuration files. Returns what the node has refused, a line each. Blocks. */
+    public List<String> reload(ConfiguredServices configured) {
+        return call(() -> registrar().reload(configured))
+                .exceptionally(e -> List.of("services: " + e.getMessage()))
+                .join();
+    }
+
+    @Override
+    public CompletableFuture<Void> register(Registration registration) {
+        return run(() -> registrar().register(registration));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deregister(String serviceId) {
+        return call(() -> registrar().deregister(serviceId));
+    }
+
+    @Override
+    public CompletableFuture<Void> addCheck(String serviceId, Check check) {
+        return run(() -> registrar().addCheck(serviceId, check));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> removeCheck(String checkId) {
+        return call(() -> registrar().removeCheck(checkId));
+    }
+
+    @Override
+    public CompletableFuture<Void> report(String checkId, HealthStatus status, String output) {
+        return run(() -> registrar().report(checkId, status, output));
+    }
+
+    @Override
+    public CompletableFuture<Void> beginMaintenance(String serviceId, String reason) {
+        return run(() -> registrar().maintenance(serviceId, reason));
+    }
+
+    @Override
+    public CompletableFuture<Void> endMaintenance(String serviceId) {
+        return run(() -> registrar().maintenance(serviceId, null));
+    }
+
+    @Override
+    public List<String> names() {
+        return node.names();
+    }
+
+    @Override
+    public List<ServiceInstance> instances(String name) {
+        return node.instances(name);
+    }
+
+    @Override
+    public List<ServiceInstance> allInstances(String name) {
+        return node.allInstances(name);
+    }
+
+    @Override
+    public List<ServiceInstance> instancesOn(String member) {
+        return node.instancesOn(member);
+    }
+
+    @Override
+    public List<CheckState> memberChecks(String member) {
+        return node.memberChecks(member);
+    }
+
+    @Override
+    public Optional<ServiceInstance> random(String name) {
+        return node.random(name);
+    }
+
+    @Override
+    public Optional<ServiceInstance> roundRobin(String name) {
+        return node.roundRobin(name);
+    }
+
+    @Override
+    public CompletableFuture<Optional<ServiceInstance>> nearest(String name) {
+        return node.nearest(name);
+    }
+
+    @Override
+    public Cluster.Subscription watch(String name, Consumer<? super List<ServiceInstance>> listener) {
+        return node.watch(name, listener);
+    }
+
+    @Override
+    public Cluster.Subscription watchAll(Consumer<? super Set<String>> listener) {
+        return node.watchAll(listener);
+    }
+
+    @Override
+    public List<Registration> registrations() {
+        return node.registrations();
+    }
+
+    @Override
+    public List<CheckState> localChecks() {
+        return node.localChecks();
+    }
+
+    private Registrar registrar() {
+        if (registrar == null) {
+            SavedServices saved = new SavedServices(file);
+            registrar = new Registrar(node, saved, scripts, thread);
+            Cluster.Subscription changes = node.watchAll(names -> sweepSoon());
+            release = () -> {
+                changes.close();
+                registrar().forgetVanished();
+                saved.close();
+            };
+        }
+        return registrar;
+    }
+
+    private synchronized void sweepSoon() {
+        if (!thread.isShutdown() && sweepDue.compareAndSet(false, true)) {
+            var unused = thread.schedule(this::sweep, SWEEP_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void sweep() {
+        sweepDue.set(false);
+        registrar().forgetVanished();
+    }
+
+    private CompletableFuture<Void> run(Runnable change) {
+        return call(() -> {
+            change.run();
+            return null;
+        });
+    }
+
+    private synchronized <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
+        if (thread.isShutdown()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("the agent is shutting down"));
+        }
+        if (!room.tryAcquire()) {
+            return CompletableFuture.failedFuture(
+                    new IllegalStateException(MAX_PENDING + " changes of services wait to be saved: try again later"));
+        }
+        CompletableFuture<T> result = new CompletableFuture<>();
+        thread.execute(() -> {
+            room.release();
+            try {
+                result.complete(change.get());
+            } catch (RuntimeException e) {
+                result.completeExceptionally(Registrar.cause(e));
+            }
+        });
+        return result;
+    }
+
+    /** Finishes the waiting changes and releases the file. Call it before the node closes. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            if (!thread.isShutdown()) {
+                thread.execute(() -> release.run());
+                thread.shutdown();
+            }
+        }
+        try {
+            thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
