@@ -4,23 +4,25 @@ import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.bench.LoopbackAgent;
+import dev.hearsay.core.Bytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 /** Agents, each a process of its own on a loopback address: ours or Serf's. Events go in and come out over their RPC. */
 final class Agents implements Members {
     private final boolean serf;
     private final String network;
     private final int size;
-    private final Arrivals arrivals;
+    private final Consumer<Bytes> arrivals;
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private final List<RpcClient> firing = new ArrayList<>();
 
     /** On the addresses {@code network.1} and so on. */
-    Agents(boolean serf, String network, int size, Arrivals arrivals) {
+    Agents(boolean serf, String network, int size, Consumer<Bytes> arrivals) {
         this.serf = serf;
         this.network = network;
         this.size = size;
@@ -67,7 +69,7 @@ final class Agents implements Members {
         try {
             while (true) {
                 RpcMap event = stream.next();
-                arrivals.heard(event.bytes("Payload"));
+                arrivals.accept(Bytes.adopt(event.bytes("Payload")));
             }
         } catch (IOException | RpcException e) {
             // The agent is gone: the measurement is over.

@@ -1,14 +1,15 @@
 package dev.hearsay.bench.events;
 
+import dev.hearsay.core.Bytes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.function.Consumer;
 
 /** When events arrived, by number. Thread-safe. */
-final class Arrivals {
+final class Arrivals implements Consumer<Bytes> {
     private final int members;
     private long[] last = new long[1024];
     private int[] counts = new int[1024];
-    private long all;
 
     /** Of so many members each hears each event once. */
     Arrivals(int members) {
@@ -16,9 +17,10 @@ final class Arrivals {
     }
 
     /** A member hears the event with that payload now. */
-    void heard(byte[] payload) {
+    @Override
+    public void accept(Bytes payload) {
         long now = System.nanoTime();
-        heard(Integer.parseInt(new String(payload, StandardCharsets.US_ASCII)), now);
+        heard(Integer.parseInt(payload.text()), now);
     }
 
     private synchronized void heard(int number, long now) {
@@ -28,15 +30,9 @@ final class Arrivals {
         }
         last[number] = now;
         counts[number]++;
-        all++;
         if (counts[number] == members) {
             notifyAll();
         }
-    }
-
-    /** How many arrivals there were. */
-    synchronized long all() {
-        return all;
     }
 
     /** How many members have heard the event with that number. */

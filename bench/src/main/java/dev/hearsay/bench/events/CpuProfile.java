@@ -52,14 +52,15 @@ final class CpuProfile {
     private CpuProfile() {}
 
     static CpuProfile start() {
-        // This timer needs no permission for the kernel's performance counters.
-        AsyncProfiler.getInstance().start("itimer", SAMPLE_NANOS);
+        // Samples each thread by its own CPU time. Without the kernel's counters, the profiler falls back to timers.
+        AsyncProfiler.getInstance().start("cpu", SAMPLE_NANOS);
         return new CpuProfile();
     }
 
-    /** Ends the sampling. Returns the busy cores and each part's share. */
-    String stop() throws IOException {
-        double cores = (Machine.cpuNanos() - cpu) / 1e9 / Machine.seconds(began);
+    /** Ends the sampling. Returns the busy cores, the CPU time of one operation at all members, and each part's share. */
+    String stop(int operations) throws IOException {
+        long nanos = Machine.cpuNanos() - cpu;
+        double cores = nanos / 1e9 / Machine.seconds(began);
         AsyncProfiler.getInstance().stop();
         String stacks = AsyncProfiler.getInstance().dumpCollapsed(Counter.SAMPLES);
         String file = System.getProperty("stacks");
@@ -73,7 +74,8 @@ final class CpuProfile {
                     Part.of(line.substring(0, count).split(";")), Long.parseLong(line.substring(count + 1)), Long::sum);
         });
         long all = samples.values().stream().mapToLong(Long::longValue).sum();
-        StringBuilder text = new StringBuilder(String.format(Locale.ROOT, "%.2f cores", cores));
+        StringBuilder text = new StringBuilder(
+                String.format(Locale.ROOT, "%.2f cores, %.0f us each", cores, nanos / 1e3 / operations));
         samples.forEach((part, count) -> text.append(String.format(
                 Locale.ROOT,
                 ", %s %.0f %%",

@@ -5,6 +5,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.bench.Loopback;
 import dev.hearsay.core.Bytes;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Our nodes, all in this JVM, each with a listener. */
 final class OneJvm implements Members {
@@ -21,10 +22,10 @@ final class OneJvm implements Members {
 
     private final Carrier carrier;
     private final int size;
-    private final Arrivals arrivals;
+    private final Consumer<Bytes> arrivals;
     private final Loopback nodes;
 
-    OneJvm(int size, Arrivals arrivals, Carrier carrier) {
+    OneJvm(int size, Consumer<Bytes> arrivals, Carrier carrier) {
         this.carrier = carrier;
         this.size = size;
         this.arrivals = arrivals;
@@ -55,12 +56,12 @@ final class OneJvm implements Members {
             node.state().watch(change -> {
                 Bytes value = change.after();
                 if (value != null) {
-                    arrivals.heard(value.toArray());
+                    arrivals.accept(value);
                 }
             });
             node.onUserEvent(event -> {
                 if (event.name().equals(EVENT)) {
-                    arrivals.heard(event.payload().toArray());
+                    arrivals.accept(event.payload());
                 }
             });
         }

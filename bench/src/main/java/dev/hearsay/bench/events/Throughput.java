@@ -1,7 +1,10 @@
 package dev.hearsay.bench.events;
 
 import dev.hearsay.bench.Machine;
+import dev.hearsay.core.Bytes;
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,6 +15,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /**
  * How many user events, or writes to shared state, twenty members take each second. All members send. The rate doubles until a
@@ -23,6 +28,12 @@ public final class Throughput {
 
     /** Lets the news of the joins die down. */
     private static final int SETTLE_SECONDS = 5;
+
+    private static final int WARM_UP_RATE = 2000;
+    private static final int MAX_WARM_UP_ROUNDS = 20;
+
+    /** The JVM is warm when its compilers work for less than this in a round of two seconds. */
+    private static final int WARM_COMPILER_MILLIS = 60;
 
     /** An arrival is late if it comes this long after the last send. */
     private static final int GOSSIP_SECONDS = 2;
@@ -46,18 +57,19 @@ public final class Throughput {
             "state_withheld",
             "suspicions_raised");
 
-    private final Arrivals arrivals = new Arrivals(MEMBERS);
+    private final LongAdder arrivals = new LongAdder();
     private final Members members;
     private final int seconds;
     private int sent;
 
     private Throughput(String kind, int seconds) {
         this.seconds = seconds;
+        Consumer<Bytes> count = payload -> arrivals.increment();
         this.members = switch (kind) {
-            case "events" -> new OneJvm(MEMBERS, arrivals, OneJvm.Carrier.EVENTS).encrypted();
-            case "writes" -> new OneJvm(MEMBERS, arrivals, OneJvm.Carrier.WRITES).encrypted();
-            case "serf" -> new Agents(true, "127.93.84", MEMBERS, arrivals);
-            default -> new Agents(false, "127.93.83", MEMBERS, arrivals);
+            case "events" -> new OneJvm(MEMBERS, count, OneJvm.Carrier.EVENTS).encrypted();
+            case "writes" -> new OneJvm(MEMBERS, count, OneJvm.Carrier.WRITES).encrypted();
+            case "serf" -> new Agents(true, "127.93.84", MEMBERS, count);
+            default -> new Agents(false, "127.93.83", MEMBERS, count);
         };
     }
 
@@ -85,6 +97,9 @@ public final class Throughput {
         try (members) {
             members.start();
             TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+            if (members instanceof OneJvm) {
+                warmUp();
+            }
             int sustained = 0;
             for (int rate = first; rate <= last && sustains(rate); rate *= 2) {
                 sustained = rate;
@@ -93,15 +108,33 @@ public final class Throughput {
         }
     }
 
+    /** Keeps the JIT compilers' work out of the measurement. Each round waits for its arrivals, so a slow machine is not overrun. */
+    private void warmUp() throws Exception {
+        CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+        long millis = Long.MAX_VALUE;
+        for (int round = 0; round < MAX_WARM_UP_ROUNDS && millis >= WARM_COMPILER_MILLIS; round++) {
+            long before = compilers.getTotalCompilationTime();
+            int rate = Math.min(WARM_UP_RATE, (round + 1) * WARM_UP_RATE / 4);
+            long expected = arrivals.sum() + 2L * rate * MEMBERS;
+            send(2 * rate, rate);
+            long lost = missing(expected, REPAIR_SECONDS);
+            if (lost > 0) {
+                System.out.println(members.kind() + ", warm-up at " + rate + "/s: " + lost + " arrivals lost");
+                return;
+            }
+            millis = compilers.getTotalCompilationTime() - before;
+        }
+    }
+
     private boolean sustains(int rate) throws Exception {
         Map<String, Long> before = losses();
         int count = rate * seconds;
-        long expected = arrivals.all() + (long) count * MEMBERS;
+        long expected = arrivals.sum() + (long) count * MEMBERS;
         CpuProfile profile = CpuProfile.start();
         long began = System.nanoTime();
         send(count, rate);
         double took = Machine.seconds(began);
-        String shares = profile.stop();
+        String shares = profile.stop(count);
         long late = missing(expected, GOSSIP_SECONDS);
         boolean keptUp = late <= TOLERANCE * count * MEMBERS && took <= (1 + TOLERANCE) * seconds;
         long lost = keptUp ? missing(expected, REPAIR_SECONDS) : late;
@@ -136,18 +169,20 @@ public final class Throughput {
         int first = sent;
         sent += count;
         long began = System.nanoTime();
+        // A call to an agent waits for its answer. A call in this JVM does not.
+        int parallel = members instanceof OneJvm ? 1 : THREADS;
         List<Callable<Integer>> senders = new ArrayList<>();
-        for (int thread = 0; thread < THREADS; thread++) {
+        for (int thread = 0; thread < parallel; thread++) {
             int offset = thread;
             senders.add(() -> {
-                for (int i = offset; i < count; i += THREADS) {
+                for (int i = offset; i < count; i += parallel) {
                     TimeUnit.NANOSECONDS.sleep(began + i * 1_000_000_000L / rate - System.nanoTime());
                     members.fire(i % MEMBERS, first + i);
                 }
                 return offset;
             });
         }
-        ExecutorService threads = Executors.newFixedThreadPool(THREADS);
+        ExecutorService threads = Executors.newFixedThreadPool(parallel);
         try {
             for (Future<Integer> sender : threads.invokeAll(senders)) {
                 sender.get();
@@ -160,9 +195,9 @@ public final class Throughput {
     /** Waits at most so long for all arrivals, and returns how many are missing. */
     private long missing(long expected, int atMostSeconds) throws InterruptedException {
         long began = System.nanoTime();
-        while (arrivals.all() < expected && Machine.seconds(began) < atMostSeconds) {
+        while (arrivals.sum() < expected && Machine.seconds(began) < atMostSeconds) {
             TimeUnit.MILLISECONDS.sleep(50);
         }
-        return expected - arrivals.all();
+        return expected - arrivals.sum();
     }
 }
