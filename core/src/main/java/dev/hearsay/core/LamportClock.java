@@ -16,6 +16,7 @@ public final class LamportClock {
     private final Counters counters;
     private long time = 1;
     private boolean met;
+    private long newsFrom;
 
     /** A clock that starts at 1 and counts the times it does not believe. */
     public LamportClock(Counters counters) {
@@ -30,6 +31,27 @@ public final class LamportClock {
     /** The time for a message of our own; the clock goes on. */
     public long tick() {
         return time++;
+    }
+
+    /** Resumes after the time that an earlier process of this node had reached. Messages up to then are no news. */
+    public void restore(long reached) {
+        witness(reached);
+        ignoreBefore(reached + 1);
+    }
+
+    /** Messages before that time are no news to the application. */
+    public void ignoreBefore(long first) {
+        newsFrom = Math.max(newsFrom, first);
+    }
+
+    /** The earliest time of a message that can be news to the application. */
+    public long newsFrom() {
+        return newsFrom;
+    }
+
+    /** Hears another node's clock. It has already ticked for its next message, hence one less. */
+    public void witnessClock(long remote) {
+        witness(remote - 1);
     }
 
     /** Hears a time. False if it is too far ahead to be true: that is counted, and the clock stays as it is. */

@@ -319,8 +319,8 @@ public final class Node {
      */
     public void restore(long memberTime, long eventTime, long queryTime) {
         intents.restore(memberTime);
-        userEvents.restore(eventTime);
-        heard.restore(queryTime);
+        userEvents.clock().restore(eventTime);
+        heard.clock().restore(queryTime);
     }
 
     /**

@@ -319,7 +319,8 @@ final class StateCodec {
 
     private static EntryId id(StateReader in) throws WireException {
         int kind = in.octet();
-        String collection = in.text(EntryId.MAX_COLLECTION_BYTES);
+        // The entries of a collection share its name: less to keep, and quicker to compare.
+        String collection = in.text(EntryId.MAX_COLLECTION_BYTES).intern();
         return new EntryId(kind, collection, in.bytes(EntryId.MAX_KEY_BYTES), 0);
     }
 

@@ -38,9 +38,10 @@ public final class Dissemination implements Rumors {
     private static final int URGENT_QUARTERS = 3;
 
     /** How many numbers the state is: see {@link #copyTo}. */
-    public static final int STATE_INTS = 3;
+    public static final int STATE_INTS = 2;
 
-    private static final Subject FIRST_EVENT = new Subject(Kind.EVENT, "1");
+    private static final Subject EVENT = new Subject(Kind.EVENT, null);
+    private static final Subject QUERY = new Subject(Kind.QUERY, null);
 
     /** In place of how often the event was sent: it is not spread, not yet or no more. */
     private static final int NONE = -1;
@@ -55,7 +56,6 @@ public final class Dissemination implements Rumors {
     /** Bytes that user messages may take before news: a message larger than one packet's share saves up for it. */
     private int credit;
 
-    private long userMessages;
     private boolean arrived;
     private int longest;
 
@@ -88,8 +88,7 @@ public final class Dissemination implements Rumors {
 
     @Override
     public void spreadUpper(Message.Upper message) {
-        Kind kind = message instanceof Message.Query ? Kind.QUERY : Kind.EVENT;
-        spreadUser(new Subject(kind, String.valueOf(++userMessages)), message);
+        spreadUser(message instanceof Message.Query ? QUERY : EVENT, message);
     }
 
     /**
@@ -98,8 +97,7 @@ public final class Dissemination implements Rumors {
      * @param key a later message with the same key replaces it; null for none
      */
     public void spreadUser(@Nullable String key, Message.User message) {
-        // A number is no text an application could have chosen as a key: that one has a letter in front.
-        spreadUser(new Subject(Kind.USER, key == null ? String.valueOf(++userMessages) : "k" + key), message);
+        spreadUser(new Subject(Kind.USER, key), message);
     }
 
     private void spreadUser(Subject subject, Message.Upper message) {
@@ -201,21 +199,19 @@ public final class Dissemination implements Rumors {
 
     /** Copies the state, {@value #STATE_INTS} numbers, of one that spreads no news and has had no user message but one event. */
     public void copyTo(int[] state, int at) {
-        Update event = user.find(FIRST_EVENT);
+        Update event = user.first();
         state[at] = event == null ? NONE : event.transmits;
         state[at + 1] = credit;
-        state[at + 2] = (int) userMessages;
     }
 
     /** Goes on where another was, which has been {@linkplain #copyTo copied} there, with the same event. */
     public void resume(Message.UserEvent message, int[] state, int at) {
         credit = state[at + 1];
-        userMessages = state[at + 2];
         int transmits = state[at];
-        Update event = user.find(FIRST_EVENT);
+        Update event = user.first();
         if (transmits != NONE) {
             if (event == null) {
-                event = new Update(FIRST_EVENT, message, sizes.of(message), false);
+                event = new Update(EVENT, message, sizes.of(message), false);
                 user.put(event);
             }
             user.recount(event, transmits);

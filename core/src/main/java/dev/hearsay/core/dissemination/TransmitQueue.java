@@ -16,10 +16,15 @@ final class TransmitQueue {
     private static final int MAX_MISFITS = 8;
 
     private final int perPart;
+
+    /** Only the updates that can be replaced. */
     private final Map<Update.Subject, Update> updates = new HashMap<>();
+
     private final List<Update.Tier> tiers = new ArrayList<>();
     private final List<Update> taken = new ArrayList<>();
     private final int[] ofKind = new int[Update.Kind.values().length];
+
+    private int size;
 
     /** So many of the lowest tiers are empty, at least. */
     private int empty;
@@ -30,7 +35,7 @@ final class TransmitQueue {
     }
 
     int size() {
-        return updates.size();
+        return size;
     }
 
     int size(Update.Kind kind) {
@@ -38,27 +43,34 @@ final class TransmitQueue {
     }
 
     boolean holds(Update.Subject subject) {
-        return updates.containsKey(subject);
+        return find(subject) != null;
     }
 
     /** Adds an update in place of the one with its subject. Returns false for the same message again: it changes nothing. */
     boolean put(Update update) {
-        Update older = updates.get(update.subject);
+        Update older = find(update.subject);
         if (older != null && older.message.equals(update.message)) {
             return false;
         }
         if (older != null) {
             remove(older);
         }
-        updates.put(update.subject, update);
+        if (update.subject.about() != null) {
+            updates.put(update.subject, update);
+        }
+        size++;
         ofKind[update.subject.kind().ordinal()]++;
         add(update);
         return true;
     }
 
-    /** The update with that subject, or null. */
-    @Nullable Update find(Update.Subject subject) {
-        return updates.get(subject);
+    private @Nullable Update find(Update.Subject subject) {
+        return subject.about() == null ? null : updates.get(subject);
+    }
+
+    /** The update that is due next, or null. */
+    @Nullable Update first() {
+        return size == 0 ? null : tiers.get(lowest()).newest;
     }
 
     /** Takes an update away that is there. */
@@ -157,7 +169,10 @@ final class TransmitQueue {
     }
 
     private void forget(Update update) {
-        updates.remove(update.subject);
+        if (update.subject.about() != null) {
+            updates.remove(update.subject);
+        }
+        size--;
         ofKind[update.subject.kind().ordinal()]--;
     }
 

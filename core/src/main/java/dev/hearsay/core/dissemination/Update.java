@@ -14,8 +14,8 @@ final class Update {
         USER
     }
 
-    /** What the update is about, such as a member's name: a newer one about the same replaces it. */
-    record Subject(Kind kind, String about) {}
+    /** What the update is about, such as a member's name: a newer one about the same replaces it. Nothing replaces one about null. */
+    record Subject(Kind kind, @Nullable String about) {}
 
     final Subject subject;
     final Message message;

@@ -15,10 +15,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * User events: spread by gossip, remembered for {@value #BUFFER} Lamport times, and handed over in push/pulls to whoever
@@ -46,17 +45,14 @@ public final class UserEvents {
     private final Rumors rumors;
     private final Counters counters;
 
-    /** Events by time, the oldest first. */
-    private final TreeMap<Long, Set<Message.UserEvent>> remembered = new TreeMap<>();
+    /** The events of each time from {@link #first} on, at that time modulo {@value #BUFFER}. Grows on demand: most nodes hear few events. */
+    private final List<@Nullable Set<Message.UserEvent>> remembered = new ArrayList<>();
 
     private long bytes;
     private long sum;
 
-    /** Events before this time have been forgotten for want of room. */
-    private long forgotten;
-
-    /** Events before this time are remembered for others, but are no news to the application. */
-    private long quietBefore;
+    /** Events before this time have been forgotten, for their age or for want of room. */
+    private long first;
 
     /**
      * Makes the events of a node; the clock starts at 1.
@@ -77,15 +73,9 @@ public final class UserEvents {
         return clock.time();
     }
 
-    /** Goes on after that time, which this node has reached before its process ended: what was then is no news. */
-    public void restore(long time) {
-        clock.witness(time);
-        ignoreBefore(time + 1);
-    }
-
-    /** What happened before that time is no news to the application. */
-    public void ignoreBefore(long time) {
-        quietBefore = Math.max(quietBefore, time);
+    /** The clock of events. Those that are no news by it are still remembered for other members. */
+    public LamportClock clock() {
+        return clock;
     }
 
     /**
@@ -124,7 +114,7 @@ public final class UserEvents {
 
     /** What another remembers. Nothing of it is repeated: the exchange itself reaches everybody in time. */
     public void merge(long remoteTime, List<Message.UserEvent> events, Outbox out) {
-        hear(remoteTime);
+        clock.witnessClock(remoteTime);
         for (Message.UserEvent event : events) {
             if (clock.witness(event.time())) {
                 hear(event, false, out);
@@ -132,19 +122,19 @@ public final class UserEvents {
         }
     }
 
-    /** Another node's clock. It has already ticked for its next event, hence one less. */
-    public void hear(long remoteTime) {
-        clock.witness(remoteTime - 1);
-    }
-
     /** What is remembered, in the order of time. */
     public List<Message.UserEvent> remembered() {
         forgetOld();
-        if (remembered.isEmpty()) {
+        if (bytes == 0) {
             return List.of();
         }
         List<Message.UserEvent> all = new ArrayList<>();
-        remembered.values().forEach(all::addAll);
+        for (long time = first; time < clock.time(); time++) {
+            Set<Message.UserEvent> events = find(time);
+            if (events != null) {
+                all.addAll(events);
+            }
+        }
         return List.copyOf(all);
     }
 
@@ -155,50 +145,71 @@ public final class UserEvents {
     }
 
     private void hear(Message.UserEvent event, boolean repeat, Outbox out) {
-        if (event.time() < oldest()) {
+        forgetOld();
+        if (event.time() < first) {
             counters.count(Counter.USER_EVENTS_STALE);
             return;
         }
         // Whether to coalesce is not told in push/pulls: it makes no other event of it.
-        Message.UserEvent plain = new Message.UserEvent(event.time(), event.name(), event.payload(), false);
-        if (!remembered
-                .computeIfAbsent(event.time(), any -> new LinkedHashSet<>())
-                .add(plain)) {
+        Message.UserEvent plain =
+                event.coalesce() ? new Message.UserEvent(event.time(), event.name(), event.payload(), false) : event;
+        if (!at(event.time()).add(plain)) {
             counters.count(Counter.USER_EVENTS_REPEATED);
             return;
         }
         sum += hash(event);
         bytes += cost(event);
         counters.count(Counter.USER_EVENTS);
-        if (event.time() >= quietBefore) {
+        if (event.time() >= clock.newsFrom()) {
             out.emit(new Event.UserEvent(event.time(), event.name(), event.payload(), event.coalesce()));
         }
         if (repeat) {
             rumors.spreadUpper(event);
         }
-        forgetOld();
         while (bytes > MAX_BYTES) {
-            forgotten = remembered.firstKey() + 1;
-            forget(remembered.pollFirstEntry());
+            forgetFirst();
         }
     }
 
-    private long oldest() {
-        return Math.max(forgotten, clock.time() - BUFFER);
+    private @Nullable Set<Message.UserEvent> find(long time) {
+        return slot(time) < remembered.size() ? remembered.get(slot(time)) : null;
+    }
+
+    private Set<Message.UserEvent> at(long time) {
+        Set<Message.UserEvent> events = find(time);
+        if (events == null) {
+            while (remembered.size() <= slot(time)) {
+                remembered.add(null);
+            }
+            events = new LinkedHashSet<>();
+            remembered.set(slot(time), events);
+        }
+        return events;
+    }
+
+    private static int slot(long time) {
+        return (int) (time % BUFFER);
     }
 
     private void forgetOld() {
-        long oldest = oldest();
-        while (!remembered.isEmpty() && remembered.firstKey() < oldest) {
-            forget(remembered.pollFirstEntry());
+        long oldest = clock.time() - BUFFER;
+        // However far the clock has jumped, nothing is left after one lap.
+        while (first < oldest && bytes > 0) {
+            forgetFirst();
         }
+        first = Math.max(first, oldest);
     }
 
-    private void forget(Map.Entry<Long, Set<Message.UserEvent>> times) {
-        for (Message.UserEvent event : times.getValue()) {
-            sum -= hash(event);
-            bytes -= cost(event);
+    private void forgetFirst() {
+        Set<Message.UserEvent> events = find(first);
+        if (events != null) {
+            for (Message.UserEvent event : events) {
+                sum -= hash(event);
+                bytes -= cost(event);
+            }
+            remembered.set(slot(first), null);
         }
+        first++;
     }
 
     private static int cost(Message.UserEvent event) {

@@ -165,9 +165,9 @@ public final class Intents {
         }
     }
 
-    /** Another node's clock. It has already ticked for its next message, hence one less. */
+    /** Another node's clock. */
     public void hear(long time) {
-        clock.witness(time - 1);
+        clock.witnessClock(time);
     }
 
     /** Whether a newer leave intent has been waiting for this member, which has come or come back. */

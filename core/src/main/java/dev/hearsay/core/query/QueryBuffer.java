@@ -22,7 +22,6 @@ public final class QueryBuffer {
     private final LamportClock clock;
     private final Counters counters;
     private final TreeMap<Long, Set<Integer>> ids = new TreeMap<>();
-    private long ignoredBefore;
 
     /** Nothing has been heard; the clock starts at 1. */
     public QueryBuffer(Counters counters) {
@@ -35,15 +34,9 @@ public final class QueryBuffer {
         return clock.time();
     }
 
-    /** Goes on after that time, which this node has reached before its process ended: what was then is no news. */
-    public void restore(long time) {
-        clock.witness(time);
-        ignoredBefore = Math.max(ignoredBefore, time + 1);
-    }
-
-    /** Another node's clock. It has already ticked for its next query, hence one less. */
-    public void hear(long remoteTime) {
-        clock.witness(remoteTime - 1);
+    /** The clock of queries. */
+    public LamportClock clock() {
+        return clock;
     }
 
     /** Hears a query; returns whether it is new. */
@@ -51,7 +44,7 @@ public final class QueryBuffer {
         if (!clock.witness(query.time())) {
             return false;
         }
-        long oldest = Math.max(ignoredBefore, clock.time() - BUFFER);
+        long oldest = Math.max(clock.newsFrom(), clock.time() - BUFFER);
         ids.headMap(oldest).clear();
         if (query.time() < oldest) {
             counters.count(Counter.QUERIES_STALE);

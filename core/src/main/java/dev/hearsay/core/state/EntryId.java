@@ -22,7 +22,8 @@ public record EntryId(int kind, String collection, Bytes key, long owner) implem
     @Override
     public int compareTo(EntryId other) {
         int order = Integer.compare(kind, other.kind);
-        if (order == 0) {
+        // Equal names are mostly one object, which equals() sees without reading them.
+        if (order == 0 && !collection.equals(other.collection)) {
             order = collection.compareTo(other.collection);
         }
         if (order == 0) {

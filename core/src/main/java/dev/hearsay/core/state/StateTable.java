@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.PriorityQueue;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,13 @@ final class StateTable {
 
     private static final int SLACK = 1024;
 
-    private final NavigableMap<EntryId, Entry> entries = new TreeMap<>();
+    /** Looked up only. Ids are comparable, so those that collide on purpose cost no more than in a tree. */
+    private final Map<EntryId, Entry> byId = new HashMap<>();
+
+    /** Apart from the entries, so that a new version of one costs no walk through a tree. */
+    private final NavigableSet<EntryId> ids = new TreeSet<>();
+
+    private final NavigableMap<EntryId, Entry> entries = new SortedView<>(ids, byId);
 
     /** By their hashes. Looked up only: its order means nothing. */
     private final Map<Long, Entry> byHash = new HashMap<>();
@@ -34,7 +41,7 @@ final class StateTable {
     private int live;
 
     @Nullable Entry find(EntryId id) {
-        return entries.get(id);
+        return byId.get(id);
     }
 
     @Nullable Entry find(long hash) {
@@ -48,9 +55,11 @@ final class StateTable {
 
     /** Puts an entry in the place of another with its id, if there was one: that is returned. */
     @Nullable Entry put(Entry entry) {
-        Entry before = entries.put(entry.id(), entry);
+        Entry before = byId.put(entry.id(), entry);
         if (before != null) {
             forget(before);
+        } else {
+            ids.add(entry.id());
         }
         byHash.put(entry.hash(), entry);
         sketch.add(entry.hash());
@@ -66,7 +75,8 @@ final class StateTable {
 
     /** Drops an entry. */
     void remove(Entry entry) {
-        entries.remove(entry.id());
+        byId.remove(entry.id());
+        ids.remove(entry.id());
         forget(entry);
     }
 
@@ -80,7 +90,7 @@ final class StateTable {
 
     /** Versions that were replaced do not stay here until their end, if they are many. */
     private void tidyEnding() {
-        if (ending.size() > 2 * entries.size() + SLACK) {
+        if (ending.size() > 2 * byId.size() + SLACK) {
             ending.removeIf(entry -> !byHash.containsKey(entry.hash()));
         }
     }
@@ -112,7 +122,7 @@ final class StateTable {
     }
 
     int size() {
-        return entries.size();
+        return byId.size();
     }
 
     /** How many are no tombstones. */

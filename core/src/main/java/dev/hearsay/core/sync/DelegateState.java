@@ -73,15 +73,15 @@ public final class DelegateState {
     void hear(Digest remote) {
         if (delegate.serf()) {
             intents.hear(remote.time());
-            events.hear(remote.eventTime());
-            queries.hear(remote.queryTime());
+            events.clock().witnessClock(remote.eventTime());
+            queries.clock().witnessClock(remote.queryTime());
         }
     }
 
     /** What the cluster remembers at this moment, which this node is about to join, is no news to the application. */
     void ignoreEventsOf(PushPull remote) {
         if (delegate.serf() && remote.upper() instanceof SerfState state) {
-            events.ignoreBefore(state.eventTime());
+            events.clock().ignoreBefore(state.eventTime());
         }
     }
 
@@ -89,7 +89,7 @@ public final class DelegateState {
     void merge(PushPull remote, long now, Outbox out) {
         if (remote.upper() instanceof SerfState state && delegate.serf()) {
             intents.merge(state, membership, now, out);
-            queries.hear(state.queryTime());
+            queries.clock().witnessClock(state.queryTime());
             events.merge(state.eventTime(), state.events(), out);
         } else if (remote.upper() instanceof StreamMessage.UserState state && !delegate.serf()) {
             out.emit(new Event.RemoteState(state.content(), remote.join()));
