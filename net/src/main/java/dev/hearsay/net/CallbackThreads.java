@@ -1,6 +1,8 @@
 package dev.hearsay.net;
 
-import java.util.concurrent.LinkedBlockingQueue;
+import dev.hearsay.api.node.BatchingExecutor;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +21,13 @@ final class CallbackThreads extends ThreadPoolExecutor {
     static final int THREADS = 2;
     static final int MAX_THREADS = 256;
     static final long LOOK_NANOS = 50_000_000;
+
+    /** A wake-up waits for at most so many tasks of a loop. */
+    private static final int MAX_TASKS_AHEAD = 64;
+
+    /** With more tasks between two looks, the next is so near that the watching thread stays. */
+    private static final int BUSY_TASKS = 8;
+
     private static final int IDLE_SECONDS = 10;
 
     private static final Logger log = LoggerFactory.getLogger(CallbackThreads.class);
@@ -34,13 +43,64 @@ final class CallbackThreads extends ThreadPoolExecutor {
      * @param threads makes them
      */
     CallbackThreads(String name, ThreadFactory threads) {
-        super(THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+        super(THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new CallbackQueue(), threads);
         this.name = name;
         allowCoreThreadTimeOut(true);
     }
 
     @Override
     public void execute(Runnable task) {
+        enqueue(task);
+        wake();
+    }
+
+    /**
+     * These threads, for the nodes of one loop. A wake-up costs more than most callbacks. So the loop first runs the few tasks that it
+     * already has, and then wakes a thread once.
+     */
+    BatchingExecutor from(EventLoop loop) {
+        return new BatchingExecutor() {
+            /** On the loop: whether a wake-up is among its tasks. */
+            private boolean due;
+
+            @Override
+            public void execute(Runnable task) {
+                enqueue(task);
+                if (!endsSoon(loop)) {
+                    wake();
+                } else if (!due) {
+                    due = true;
+                    loop.execute(() -> {
+                        due = false;
+                        wake();
+                    });
+                }
+            }
+
+            @Override
+            public void flush() {
+                wake();
+            }
+        };
+    }
+
+    /** Whether the loop itself calls, and will soon have run all its tasks. */
+    private static boolean endsSoon(EventLoop loop) {
+        return loop.inEventLoop()
+                && !loop.isShuttingDown()
+                && loop instanceof SingleThreadEventExecutor tasks
+                && tasks.pendingTasks() <= MAX_TASKS_AHEAD;
+    }
+
+    private void wake() {
+        queue().wake();
+    }
+
+    private CallbackQueue queue() {
+        return (CallbackQueue) getQueue();
+    }
+
+    private void enqueue(Runnable task) {
         super.execute(task);
         if (!getQueue().isEmpty() && watching.compareAndSet(false, true)) {
             getThreadFactory().newThread(this::watch).start();
@@ -59,14 +119,24 @@ final class CallbackThreads extends ThreadPoolExecutor {
             before = begun.get();
             LockSupport.parkNanos(LOOK_NANOS);
             if (begun.get() == before && !getQueue().isEmpty()) {
-                grow();
+                if (queue().hasSleepers()) {
+                    wake();
+                } else {
+                    grow();
+                }
             }
-        } while (!getQueue().isEmpty() || !mayEnd());
+        } while (!getQueue().isEmpty() || !mayEnd(begun.get() - before));
     }
 
-    /** Unless a task has come at the last moment, and nobody else has begun to watch. */
-    private boolean mayEnd() {
-        setCorePoolSize(THREADS);
+    /** Unless tasks keep coming, or one has come at the last moment, and nobody else has begun to watch. */
+    private boolean mayEnd(long tasks) {
+        // Setting it interrupts all idle threads.
+        if (getCorePoolSize() != THREADS) {
+            setCorePoolSize(THREADS);
+        }
+        if (tasks > BUSY_TASKS && !isShutdown()) {
+            return false;
+        }
         watching.set(false);
         return getQueue().isEmpty() || !watching.compareAndSet(false, true);
     }

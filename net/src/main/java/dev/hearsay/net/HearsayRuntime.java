@@ -45,8 +45,8 @@ public final class HearsayRuntime implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<Lane> lanes;
     private final AtomicInteger nextLane = new AtomicInteger();
-    private final ThreadPoolExecutor callbacks;
-    private final ThreadPoolExecutor following;
+    private final CallbackThreads callbacks;
+    private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
     /** Who still needs the threads: each running node, and the creator until it calls {@link #close()}. */
     private int users = 1;
@@ -55,12 +55,12 @@ public final class HearsayRuntime implements AutoCloseable {
 
     private HearsayRuntime(int count) {
         this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
-        GcTime gc = new GcTime();
-        this.lanes =
-                IntStream.range(0, count).mapToObj(i -> lane(loops.next(), gc)).toList();
         this.callbacks = new CallbackThreads("hearsay-callback", threads.forApplications("hearsay-callback"));
         this.following = new CallbackThreads("hearsay-future", threads.forApplications("hearsay-future"));
         this.resolvers = pool(RESOLVER_THREADS, threads.forNodes("hearsay-resolver"));
+        GcTime gc = new GcTime();
+        this.lanes =
+                IntStream.range(0, count).mapToObj(i -> lane(loops.next(), gc)).toList();
     }
 
     /**
@@ -142,26 +142,27 @@ public final class HearsayRuntime implements AutoCloseable {
         ClassLoaderLeaks.finish();
     }
 
-    /** An event loop, and what its nodes share besides. */
-    record Lane(EventLoop loop, PushPullQueue pushPulls, GcTime gc, PauseLog pauses) {}
+    /**
+     * An event loop, and what its nodes share besides.
+     *
+     * @param callbacks where listeners are called, unless the application brought an executor of its own
+     * @param following where functions run that hang on futures, likewise; no listener holds them up
+     */
+    record Lane(
+            EventLoop loop,
+            PushPullQueue pushPulls,
+            GcTime gc,
+            PauseLog pauses,
+            Executor callbacks,
+            Executor following) {}
 
-    private static Lane lane(EventLoop loop, GcTime gc) {
-        return new Lane(loop, new PushPullQueue(), gc, new PauseLog());
+    private Lane lane(EventLoop loop, GcTime gc) {
+        return new Lane(loop, new PushPullQueue(), gc, new PauseLog(), callbacks.from(loop), following.from(loop));
     }
 
     /** The lane for one more node, in turns. */
     Lane nextLane() {
         return lanes.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
-    }
-
-    /** Where listeners are called unless the application brought an executor of its own. */
-    Executor callbacks() {
-        return callbacks;
-    }
-
-    /** Where functions run that hang on futures, likewise; no listener holds them up. */
-    Executor following() {
-        return following;
     }
 
     /** Where names are looked up: a lookup may block for seconds. */

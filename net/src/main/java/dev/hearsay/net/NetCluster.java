@@ -66,7 +66,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     private static NodeSetup setup(NodeResources resources) {
         NodeSettings settings = resources.settings();
-        HearsayRuntime runtime = resources.runtime();
+        HearsayRuntime.Lane lane = resources.lane();
         Executor given = settings.executor;
         return new NodeSetup(
                 settings.name,
@@ -76,8 +76,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.state,
                 settings.delegate != null,
                 settings.keyringStore,
-                given == null ? Callbacks.on(runtime.callbacks(), runtime.following()) : Callbacks.on(given),
-                runtime.following());
+                given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),
+                lane.following());
     }
 
     /**

@@ -2,8 +2,12 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,6 +19,22 @@ class CallbackThreadsTest {
     @AfterEach
     void stop() {
         threads.shutdownNow();
+    }
+
+    @Test
+    void tasks_from_a_loop_run_even_if_the_loop_waits_for_them() throws Exception {
+        EventLoop loop = new DefaultEventLoop();
+        try {
+            Executor batching = threads.from(loop);
+            // The first tasks start threads; the later ones find them asleep.
+            for (int i = 0; i < 2 * CallbackThreads.THREADS; i++) {
+                assertTrue(loop.submit(() -> CompletableFuture.supplyAsync(() -> true, batching)
+                                .get(20, TimeUnit.SECONDS))
+                        .get());
+            }
+        } finally {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
     }
 
     @Test

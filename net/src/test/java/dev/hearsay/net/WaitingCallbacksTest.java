@@ -200,7 +200,16 @@ class WaitingCallbacksTest {
         Cluster stuck = start("stuck", Threads.DEFAULT);
         for (int i = 0; i < 10; i++) {
             stuck.listen(event -> await(over));
-            var unused = stuck.event("e" + i, NOTHING).thenRun(() -> await(over));
+        }
+        // On a future that is already done, the function runs on this thread, and does not count.
+        Thread test = Thread.currentThread();
+        for (int blocked = 0; blocked < 10; ) {
+            CompletableFuture<Void> following = stuck.event("e", NOTHING).thenRun(() -> {
+                if (!Thread.currentThread().equals(test)) {
+                    await(over);
+                }
+            });
+            blocked += following.isDone() ? 0 : 1;
         }
         changeTags(stuck);
 

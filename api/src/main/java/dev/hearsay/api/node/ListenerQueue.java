@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ListenerQueue<E> implements Subscription, Runnable {
     private static final int BATCH = 64;
+    private static final int BURST = 4 * BATCH;
 
     private final Consumer<? super E> listener;
     private final ToLongFunction<? super E> weigh;
@@ -80,6 +81,10 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
                 dropped.incrementAndGet();
             }
             if (scheduled) {
+                // One long turn of the loop must not fill the queue before the listener has begun.
+                if (pending.size() == BURST && callbacks.executor() instanceof BatchingExecutor batching) {
+                    batching.flush();
+                }
                 return;
             }
             scheduled = true;

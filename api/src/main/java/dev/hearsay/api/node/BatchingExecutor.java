@@ -1,0 +1,9 @@
+package dev.hearsay.api.node;
+
+import java.util.concurrent.Executor;
+
+/** An executor that may hold tasks back until the calling event loop has finished its present work. */
+public interface BatchingExecutor extends Executor {
+    /** Starts the tasks that were held back. Any thread. */
+    void flush();
+}
