@@ -7,6 +7,8 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.discovery.Discovery;
 import dev.hearsay.agent.discovery.MovingDiscovery;
 import dev.hearsay.agent.discovery.MulticastDns;
+import dev.hearsay.agent.dns.DnsServer;
+import dev.hearsay.agent.dns.Naming;
 import dev.hearsay.agent.handler.EventHandlers;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.AgentLog;
@@ -51,6 +53,8 @@ public final class Agent {
     private final Lifecycle lifecycle;
     /** What has been started, the last first. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
+
+    private volatile @Nullable DnsServer dnsServer;
 
     /**
      * An agent that has not started.
@@ -98,10 +102,14 @@ public final class Agent {
         out.println("==> Starting Hearsay agent RPC...");
         RpcServer rpc = startRpc(cluster, handlers);
         Joining joining = new Joining(cluster, settings, lifecycle);
+        dnsServer = settings.has(Setting.DNS_ADDR) ? startDns(cluster, joining) : null;
         HttpHost host = new HttpHost(settings, lifecycle, joining, current, () -> figures(cluster, handlers, rpc));
         HttpServers http = HttpServers.start(cluster, host);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);
+        if (dnsServer != null) {
+            Banner.listener(out, "DNS addr", dnsServer.address());
+        }
         if (settings.on(Setting.STOP_WITH_PARENT)) {
             ParentWatch.start(lifecycle);
         }
@@ -177,7 +185,7 @@ public final class Agent {
 
             @Override
             public Map<String, Long> figures() {
-                return handlers.counters();
+                return counters(handlers);
             }
 
             @Override
@@ -191,6 +199,18 @@ public final class Agent {
             return rpc;
         } catch (IOException e) {
             throw ListenFailure.of("RPC", at, e, "Choose another address with -rpc-addr.");
+        }
+    }
+
+    private DnsServer startDns(Cluster cluster, Joining joining) {
+        InetSocketAddress at = settings.address(Setting.DNS_ADDR).resolved();
+        Naming naming = new Naming(settings.text(Setting.DNS_DOMAIN), settings.text(Setting.DATACENTER));
+        try {
+            DnsServer server = DnsServer.start(at, cluster, naming, joining::asked);
+            started.push(server);
+            return server;
+        } catch (IOException e) {
+            throw ListenFailure.of("DNS", at, e, "Choose another address with -dns-addr.");
         }
     }
 
@@ -223,16 +243,24 @@ public final class Agent {
         started.addLast(ConsoleLog.start(ring, this::level, out));
     }
 
-    private static Map<String, Object> figures(AgentCluster cluster, EventHandlers handlers, RpcServer rpc) {
+    private Map<String, Long> counters(EventHandlers handlers) {
+        Map<String, Long> counters = new LinkedHashMap<>(handlers.counters());
+        if (dnsServer != null) {
+            counters.putAll(dnsServer.counters());
+        }
+        return counters;
+    }
+
+    private Map<String, Object> figures(AgentCluster cluster, EventHandlers handlers, RpcServer rpc) {
         Map<String, Object> figures = new LinkedHashMap<>(cluster.figures());
-        figures.putAll(handlers.counters());
+        figures.putAll(counters(handlers));
         figures.putAll(rpc.counters());
         return figures;
     }
 
-    private static void logFigures(AgentCluster cluster, EventHandlers handlers) {
+    private void logFigures(AgentCluster cluster, EventHandlers handlers) {
         Map<String, Object> figures = new LinkedHashMap<>(cluster.figures());
-        figures.putAll(handlers.counters());
+        figures.putAll(counters(handlers));
         LOG.info(
                 "Figures:\n{}",
                 figures.entrySet().stream()

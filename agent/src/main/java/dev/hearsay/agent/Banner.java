@@ -43,6 +43,11 @@ final class Banner {
         }
     }
 
+    /** Adds the row of an optional listener. */
+    static void listener(PrintStream out, String name, InetSocketAddress at) {
+        row(out, name, listening(at));
+    }
+
     /** Every address of the machine is what one writes for it, not the zeros of IPv6 that Java makes of that. */
     private static String listening(InetSocketAddress at) {
         return "'"

@@ -1,0 +1,90 @@
+package dev.hearsay.agent.dns;
+
+import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.api.Cluster;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioDatagramChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/** Answers DNS queries over UDP and TCP on one port. It has a thread of its own, so queries never wait on the node's loop or delay it. */
+public final class DnsServer implements AutoCloseable {
+    /** How often port 0 is tried. A port that is free for TCP may be taken for UDP. */
+    private static final int FREE_PORT_ATTEMPTS = 10;
+
+    private final EventLoopGroup loop;
+    private final InetSocketAddress address;
+    private final DnsFigures figures;
+
+    private DnsServer(EventLoopGroup loop, InetSocketAddress address, DnsFigures figures) {
+        this.loop = loop;
+        this.address = address;
+        this.figures = figures;
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @param at where; port 0 takes a free one, see {@link #address}
+     * @param ready whether the node has tried to join. Until then, queries get SERVFAIL
+     * @throws IOException if the address cannot be bound
+     */
+    public static DnsServer start(InetSocketAddress at, Cluster cluster, Naming naming, BooleanSupplier ready)
+            throws IOException {
+        DnsFigures figures = new DnsFigures();
+        Responder responder = new Responder(new Zone(cluster, naming), ready, figures);
+        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("dns"), NioIoHandler.newFactory());
+        ServerBootstrap tcp = new ServerBootstrap()
+                .group(loop)
+                .channel(NioServerSocketChannel.class)
+                .childHandler(new TcpQueries(responder, figures));
+        Bootstrap udp = new Bootstrap().group(loop).channel(NioDatagramChannel.class);
+        for (int attempt = 1; ; attempt++) {
+            ChannelFuture bound = tcp.bind(at).awaitUninterruptibly();
+            Channel listener = bound.channel();
+            if (bound.isSuccess()) {
+                bound = udp.handler(new UdpQueries(responder, figures))
+                        .bind(listener.localAddress())
+                        .awaitUninterruptibly();
+            }
+            if (bound.isSuccess()) {
+                return new DnsServer(loop, (InetSocketAddress) listener.localAddress(), figures);
+            }
+            if (at.getPort() != 0 || attempt == FREE_PORT_ATTEMPTS) {
+                stop(loop);
+                throw new IOException(bound.cause().getMessage(), bound.cause());
+            }
+            var unused = listener.close();
+        }
+    }
+
+    /** Where it listens. */
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    /** What it counted, by name. */
+    public Map<String, Long> counters() {
+        return figures.byName();
+    }
+
+    /** Closes both sockets and all connections. */
+    @Override
+    public void close() {
+        stop(loop);
+    }
+
+    private static void stop(EventLoopGroup loop) {
+        loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
+    }
+}

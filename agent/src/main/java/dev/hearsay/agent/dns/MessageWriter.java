@@ -1,0 +1,79 @@
+package dev.hearsay.agent.dns;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.dns.DnsRecord;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes the fields of one message, and compresses its names (RFC 1035, 4.1.4). Netty's encoder does not compress: 512 bytes would hold 14
+ * addresses of {@code web.service.consul} instead of 29.
+ */
+final class MessageWriter {
+    private static final int POINTER = 0xc000;
+    private static final int MAX_POINTER_OFFSET = 0x3fff;
+
+    private final ByteBuf out = Unpooled.buffer();
+
+    /** Where names begin. Letter case counts, because HAProxy compares a target with the owner of its address byte for byte. */
+    private final Map<String, Integer> offsets = new HashMap<>();
+
+    ByteBuf buffer() {
+        return out;
+    }
+
+    /** Writes a name, and points to an earlier copy of its longest known suffix. */
+    MessageWriter name(String name) {
+        return write(name, true);
+    }
+
+    /** Writes a name in full. Later names may point to it. */
+    MessageWriter fullName(String name) {
+        return write(name, false);
+    }
+
+    private MessageWriter write(String name, boolean compress) {
+        String rest = name;
+        for (String label : DnsNames.labels(name)) {
+            Integer known = offsets.get(rest);
+            if (compress && known != null) {
+                out.writeShort(POINTER | known);
+                return this;
+            }
+            if (out.writerIndex() <= MAX_POINTER_OFFSET) {
+                offsets.putIfAbsent(rest, out.writerIndex());
+            }
+            byte[] bytes = label.getBytes(UTF_8);
+            out.writeByte(bytes.length).writeBytes(bytes);
+            rest = rest.substring(label.length() + 1);
+        }
+        out.writeByte(0);
+        return this;
+    }
+
+    /** Writes records as long as the message stays within {@code maxBytes}. Returns how many fit. */
+    int records(List<ResourceRecord> records, int maxBytes) {
+        for (int i = 0; i < records.size(); i++) {
+            int start = out.writerIndex();
+            record(records.get(i));
+            if (out.writerIndex() > maxBytes) {
+                out.writerIndex(start);
+                offsets.values().removeIf(offset -> offset >= start);
+                return i;
+            }
+        }
+        return records.size();
+    }
+
+    private void record(ResourceRecord record) {
+        name(record.owner());
+        out.writeShort(record.type().intValue()).writeShort(DnsRecord.CLASS_IN).writeInt(ResourceRecord.TTL);
+        int data = out.writeShort(0).writerIndex();
+        record.writeData(this);
+        out.setShort(data - Short.BYTES, out.writerIndex() - data);
+    }
+}
