@@ -50,6 +50,7 @@
     <module>examples/rolling-deploy</module>
     <module>examples/work-claim</module>
     <module>examples/feature-flags</module>
+    <module>examples/web-shop</module>
     <module>examples/spring-boot</module>
     <module>examples/beside-grpc</module>
     <module>bench</module>
@@ -262,6 +263,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-example-feature-flags</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-example-web-shop</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -124,6 +124,11 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-example-web-shop</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-work-claim</artifactId>
       <scope>test</scope>
     </dependency>

@@ -55,6 +55,7 @@ final class Direction {
         allowed.put("examples/rolling-deploy", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/work-claim", Set.of("core", "wire", "api", "net", "sim"));
         allowed.put("examples/feature-flags", Set.of("core", "wire", "api", "net"));
+        allowed.put("examples/web-shop", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/spring-boot", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/beside-grpc", Set.of("core", "wire", "api", "net"));
         allowed.put(
@@ -77,6 +78,7 @@ final class Direction {
                         "examples/rolling-deploy",
                         "examples/work-claim",
                         "examples/feature-flags",
+                        "examples/web-shop",
                         "bench"));
         return allowed;
     }
