@@ -76,13 +76,12 @@ final class CheckReader {
                 && !fields.text("service_id").equals(service.id())) {
             throw fields.mistake("service_id", "the check stands in service '" + service.id() + "': remove the field");
         }
-        // Consul's HTTP API takes only CheckID here, so clients that send ID report to the default id.
-        return check(fields.strict() ? fields.either("id", "check_id") : "check_id");
+        return check();
     }
 
     /** Reads a check that names its service. */
     CheckDefinition standalone() {
-        Check check = check(fields.either("id", "check_id"));
+        Check check = check();
         if (check.id().isEmpty() && check.name().isEmpty()) {
             throw fields.mistake("Missing check name");
         }
@@ -93,11 +92,11 @@ final class CheckReader {
         return new CheckDefinition(serviceId, fields.at("name", () -> CheckDefinition.named(check)));
     }
 
-    private Check check(String idField) {
+    private Check check() {
         fields.refuseOthers(KNOWN, HARMLESS, UNSUPPORTED);
         String type = type();
         Check check = timed(Check.of(fields.at(type, () -> target(type))));
-        check = fields.apply(check, idField, (c, field) -> c.withId(fields.text(field)));
+        check = fields.apply(check, fields.either("check_id", "id"), (c, field) -> c.withId(fields.text(field)));
         check = fields.apply(check, "name", (c, field) -> c.withName(fields.text(field)));
         check = fields.apply(check, "notes", (c, field) -> c.withNotes(fields.text(field)));
         check = fields.apply(

@@ -33,6 +33,7 @@ class ServiceDefinitionsTest {
                 "{'id':'w','name':'web','port':80.0,'checks':[{'id':'c','ttl':'1m30s','deregister_critical_service_after':'60m'}]}"
             })
     void bothOfConsulsSpellingsMeanTheSame(String text) throws IOException {
+        assertEquals(ServiceDefinitions.STRICT.service(json(text)), ServiceDefinitions.LENIENT.service(json(text)));
         Check check = Check.ttl(Duration.ofSeconds(90)).withId("c").withDeregisterAfter(Duration.ofHours(1));
         assertEquals(
                 new Registration(Service.of("web", 80).withId("w"), List.of(check)),
