@@ -148,13 +148,15 @@ final class Fields {
         }
         byte[] from = in.source();
         int at = starts[Field.VERSIONS.ordinal()];
-        return new Versions(
+        Versions versions = new Versions(
                 from[at] & 0xFF,
                 from[at + 1] & 0xFF,
                 from[at + 2] & 0xFF,
                 from[at + 3] & 0xFF,
                 from[at + 4] & 0xFF,
                 from[at + 5] & 0xFF);
+        // Each member keeps its versions, and nearly all have the same.
+        return versions.equals(Versions.SERF) ? Versions.SERF : versions;
     }
 
     /** Sets the reader before a map or an array; false if the field is absent. */

@@ -3,10 +3,10 @@ package dev.hearsay.api.node;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.membership.Member;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -15,36 +15,39 @@ import org.jspecify.annotations.Nullable;
  * there, so that tags are decoded once per change of a member. Immutable.
  */
 final class MemberView {
+    private static final MemberView EMPTY = new MemberView(-1, new Member[0], List.of());
+
     private final long version;
-    private final Map<String, Shown> byName;
+    /** What each of {@link #ordered} was made from. */
+    private final Member[] sources;
+
     private final List<ClusterMember> ordered;
 
-    private record Shown(Member member, ClusterMember shown) {}
-
-    private MemberView(long version, Map<String, Shown> byName, List<ClusterMember> ordered) {
+    private MemberView(long version, Member[] sources, List<ClusterMember> ordered) {
         this.version = version;
-        this.byName = byName;
+        this.sources = sources;
         this.ordered = ordered;
     }
 
     /** The view of the snapshot; {@code before} itself if it is already that. */
     static MemberView of(PublishedView snapshot, @Nullable MemberView before) {
-        if (before != null && before.version == snapshot.version()) {
-            return before;
-        }
-        List<Member> members = snapshot.members();
-        Map<String, Shown> byName = new HashMap<>(members.size() * 2);
-        List<ClusterMember> ordered = new ArrayList<>(members.size());
+        MemberView last = before == null ? EMPTY : before;
+        return last.version == snapshot.version() ? last : last.updated(snapshot);
+    }
+
+    private MemberView updated(PublishedView snapshot) {
+        Member[] members = snapshot.members().toArray(new Member[0]);
+        Arrays.sort(members, Comparator.comparing(Member::name));
+        List<ClusterMember> shown = new ArrayList<>(members.length);
+        int old = 0;
         for (Member member : members) {
-            Shown known = before == null ? null : before.byName.get(member.name());
-            Shown shown = known != null && known.member.equals(member)
-                    ? known
-                    : new Shown(member, ApiConversion.toApi(member));
-            byName.put(member.name(), shown);
-            ordered.add(shown.shown);
+            while (old < sources.length && sources[old].name().compareTo(member.name()) < 0) {
+                old++;
+            }
+            boolean same = old < sources.length && Objects.equals(sources[old], member);
+            shown.add(same ? ordered.get(old++) : ApiConversion.toApi(member));
         }
-        ordered.sort(Comparator.comparing(ClusterMember::name));
-        return new MemberView(snapshot.version(), byName, List.copyOf(ordered));
+        return new MemberView(snapshot.version(), members, List.copyOf(shown));
     }
 
     /** Everybody, ordered by name. */
@@ -54,7 +57,19 @@ final class MemberView {
 
     /** The member with that name. */
     Optional<ClusterMember> find(String name) {
-        Shown found = byName.get(name);
-        return found == null ? Optional.empty() : Optional.of(found.shown);
+        int from = 0;
+        int to = ordered.size();
+        while (from < to) {
+            int middle = (from + to) >>> 1;
+            int order = ordered.get(middle).name().compareTo(name);
+            if (order == 0) {
+                return Optional.of(ordered.get(middle));
+            } else if (order < 0) {
+                from = middle + 1;
+            } else {
+                to = middle;
+            }
+        }
+        return Optional.empty();
     }
 }

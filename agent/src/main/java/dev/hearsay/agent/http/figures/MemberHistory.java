@@ -5,15 +5,18 @@ import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.node.Endpoints;
+import dev.hearsay.core.Address;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What this agent heard of each member since it started, in memory only: the last {@value #MOST_PER_MEMBER} events of one, and
@@ -27,18 +30,57 @@ public final class MemberHistory implements Cluster.Listener {
     static final int MOST = 16_384;
 
     private final Map<String, Past> members = new HashMap<>();
-    /** Whose event came when, the oldest first. */
-    private final Map<Long, String> order = new LinkedHashMap<>();
+    /** All events, the oldest first. */
+    private final Set<Entry> order = new LinkedHashSet<>();
 
-    private long newest;
-
-    /** One member's events, the oldest first, and how many were forgotten. */
+    /** One member's events, and how many were forgotten. They form a chain, because most members have only one. */
     private static final class Past {
-        private final Deque<Entry> entries = new ArrayDeque<>(1);
+        private Entry oldest;
+        private Entry newest;
+        private int size = 1;
         private long forgotten;
+
+        Past(Entry first) {
+            oldest = first;
+            newest = first;
+        }
     }
 
-    private record Entry(long number, Instant at, MemberEvent.Kind kind, ClusterMember member, String by) {}
+    /** Keeps only what is shown of an event: the member itself would take twice the memory. */
+    private static final class Entry {
+        private final String name;
+        private final long atMillis;
+        private final MemberEvent.Kind kind;
+        private final String by;
+        private final ClusterMember.Status status;
+        private final long incarnation;
+        private final Address address;
+        private final Map<String, String> tags;
+        private @Nullable Entry next;
+
+        Entry(MemberEvent event, Instant at) {
+            ClusterMember member = event.member();
+            name = member.name();
+            atMillis = at.toEpochMilli();
+            kind = event.kind();
+            by = event.by();
+            status = member.status();
+            incarnation = member.incarnation();
+            address = Endpoints.toAddress(member.address());
+            tags = member.tags();
+        }
+
+        HistoryEntry shown() {
+            return new HistoryEntry(
+                    Instant.ofEpochMilli(atMillis).toString(),
+                    kind.name().toLowerCase(Locale.ROOT),
+                    by,
+                    status.text(),
+                    incarnation,
+                    HostPort.of(Endpoints.toSocket(address)).toString(),
+                    tags);
+        }
+    }
 
     /** Something that happened to a member. */
     record HistoryEntry(
@@ -72,27 +114,33 @@ public final class MemberHistory implements Cluster.Listener {
     }
 
     public synchronized void onEvent(MemberEvent event, Instant at) {
-        String name = event.member().name();
-        Past past = members.computeIfAbsent(name, none -> new Past());
-        newest++;
-        past.entries.addLast(new Entry(newest, at, event.kind(), event.member(), event.by()));
-        order.put(newest, name);
-        if (past.entries.size() > MOST_PER_MEMBER) {
-            forget(name, past);
+        Entry entry = new Entry(event, at);
+        order.add(entry);
+        Past past = members.get(entry.name);
+        if (past == null) {
+            past = new Past(entry);
+            members.put(entry.name, past);
+        } else {
+            past.newest.next = entry;
+            past.newest = entry;
+            past.size++;
+        }
+        if (past.size > MOST_PER_MEMBER) {
+            forgetOldest(past);
         } else if (order.size() > MOST) {
-            String oldest = order.values().iterator().next();
-            Past other = members.get(oldest);
-            if (other != null) {
-                forget(oldest, other);
-            }
+            forgetOldest(Objects.requireNonNull(members.get(order.iterator().next().name)));
         }
     }
 
-    private void forget(String name, Past past) {
-        order.remove(past.entries.removeFirst().number());
-        past.forgotten++;
-        if (past.entries.isEmpty()) {
-            members.remove(name);
+    private void forgetOldest(Past past) {
+        Entry oldest = past.oldest;
+        order.remove(oldest);
+        if (oldest.next == null) {
+            members.remove(oldest.name);
+        } else {
+            past.oldest = oldest.next;
+            past.size--;
+            past.forgotten++;
         }
     }
 
@@ -102,17 +150,9 @@ public final class MemberHistory implements Cluster.Listener {
         if (past == null) {
             return new HistoryBody(name, 0, List.of());
         }
-        List<HistoryEntry> entries = new ArrayList<>(past.entries.size());
-        for (Entry entry : past.entries) {
-            ClusterMember member = entry.member();
-            entries.add(new HistoryEntry(
-                    entry.at().toString(),
-                    entry.kind().name().toLowerCase(Locale.ROOT),
-                    entry.by(),
-                    member.status().text(),
-                    member.incarnation(),
-                    HostPort.of(member.address()).toString(),
-                    member.tags()));
+        List<HistoryEntry> entries = new ArrayList<>(past.size);
+        for (Entry entry = past.oldest; entry != null; entry = entry.next) {
+            entries.add(entry.shown());
         }
         return new HistoryBody(name, past.forgotten, entries);
     }
