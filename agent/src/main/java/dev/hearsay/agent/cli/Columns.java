@@ -17,15 +17,20 @@ public final class Columns {
         }
         int[] widths = new int[columns];
         for (List<String> row : rows) {
-            for (int i = 0; i < row.size(); i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
+            widen(widths, row);
         }
         StringBuilder text = new StringBuilder();
         for (List<String> row : rows) {
             appendRow(text, row, widths);
         }
         return text.toString().strip();
+    }
+
+    /** A method is compiled after a few hundred calls, and a loop only after tens of thousands of rounds. */
+    private static void widen(int[] widths, List<String> row) {
+        for (int i = 0; i < row.size(); i++) {
+            widths[i] = Math.max(widths[i], row.get(i).length());
+        }
     }
 
     private static void appendRow(StringBuilder line, List<String> row, int[] widths) {

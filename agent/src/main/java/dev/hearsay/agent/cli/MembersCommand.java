@@ -93,18 +93,22 @@ final class MembersCommand extends ClientCommand {
     private List<List<String>> rows(List<RpcMember> members) {
         List<List<String>> rows = new ArrayList<>();
         for (RpcMember m : members) {
-            List<String> row = new ArrayList<>(List.of(m.name(), m.address(), m.status(), tagText(m.tags())));
-            if (detailedFlag) {
-                row.add("Protocol Version: " + m.delegate());
-                row.add("Available Protocol Range: [" + m.delegateMin() + ", " + m.delegateMax() + "]"
-                        + (m.suspect() ? "  Suspected" : "")
-                        + (m.restarting() ? "  Restarting" : "")
-                        + (m.capabilities().isEmpty() ? "" : "  Capabilities: " + String.join(",", m.capabilities()))
-                        + (m.phi().isPresent() ? "  Phi: " + shown(m.phi().getAsDouble()) : ""));
-            }
-            rows.add(row);
+            rows.add(row(m));
         }
         return rows;
+    }
+
+    private List<String> row(RpcMember m) {
+        List<String> row = new ArrayList<>(List.of(m.name(), m.address(), m.status(), tagText(m.tags())));
+        if (detailedFlag) {
+            row.add("Protocol Version: " + m.delegate());
+            row.add("Available Protocol Range: [" + m.delegateMin() + ", " + m.delegateMax() + "]"
+                    + (m.suspect() ? "  Suspected" : "")
+                    + (m.restarting() ? "  Restarting" : "")
+                    + (m.capabilities().isEmpty() ? "" : "  Capabilities: " + String.join(",", m.capabilities()))
+                    + (m.phi().isPresent() ? "  Phi: " + shown(m.phi().getAsDouble()) : ""));
+        }
+        return row;
     }
 
     private static String shown(double phi) {

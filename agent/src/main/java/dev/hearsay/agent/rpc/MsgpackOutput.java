@@ -44,6 +44,12 @@ final class MsgpackOutput {
         append(utf8);
     }
 
+    /** Writes the key of a map's entry. Its value follows. */
+    MsgpackOutput key(String name) {
+        packString(name);
+        return this;
+    }
+
     void packBinary(byte[] value) {
         putShortest(Code.BIN8, 1, value.length);
         append(value);

@@ -61,8 +61,8 @@ final class RpcEncoder {
                 packer.packDouble(number);
             }
         } else if (value instanceof RpcMember member) {
-            // One at a time: the maps of a large cluster would not fit the young generation.
-            pack(packer, member.write());
+            // Without a map in between, which would cost most of the time of a long list.
+            member.write(packer);
         } else if (value instanceof Collection<?> items) {
             packer.packArrayHeader(items.size());
             for (Object item : items) {

@@ -108,7 +108,11 @@ public final class RpcMap {
 
     /** This map as texts by name, in the order they came. */
     public Map<String, String> asTexts() {
-        Map<String, String> texts = new LinkedHashMap<>();
+        return putTexts(new LinkedHashMap<>());
+    }
+
+    /** Puts the same into that map, and returns it. */
+    Map<String, String> putTexts(Map<String, String> texts) {
         for (String name : values.keySet()) {
             texts.put(name, text(name));
         }

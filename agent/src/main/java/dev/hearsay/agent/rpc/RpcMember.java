@@ -6,6 +6,8 @@ import dev.hearsay.wire.Capability;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -47,6 +49,7 @@ public record RpcMember(
         List<String> capabilities,
         boolean restarting,
         OptionalDouble phi) {
+    private static final int SERF_FIELDS = 11;
 
     static RpcMember of(ClusterMember member) {
         return of(member, null);
@@ -55,6 +58,10 @@ public record RpcMember(
     /** A member, and how suspicious its silence is; null if it is not judged by its heartbeats. */
     static RpcMember of(ClusterMember member, @Nullable Double phi) {
         boolean suspect = member.status() == ClusterMember.Status.SUSPECT;
+        List<String> capabilities = new ArrayList<>(member.capabilities().size());
+        for (Capability capability : member.capabilities()) {
+            capabilities.add(capability.text());
+        }
         return new RpcMember(
                 member.name(),
                 member.address().getAddress(),
@@ -68,7 +75,7 @@ public record RpcMember(
                 member.versions().delegateMin(),
                 member.versions().delegateMax(),
                 member.versions().delegate(),
-                member.capabilities().stream().map(Capability::text).toList(),
+                Collections.unmodifiableList(capabilities),
                 member.restarting(),
                 phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi));
     }
@@ -79,7 +86,7 @@ public record RpcMember(
                 map.text("Name"),
                 address(map.bytes("Addr")),
                 (int) map.number("Port"),
-                new TreeMap<>(map.map("Tags").asTexts()),
+                map.map("Tags").putTexts(new TreeMap<>()),
                 map.text("Status"),
                 map.flag("Suspect"),
                 map.number("ProtocolMin"),
@@ -97,32 +104,35 @@ public record RpcMember(
      * As Serf writes it, keys in its order. {@code Capabilities}, {@code Phi}, {@code Restarting} and {@code Suspect} are ours: they are
      * there only for a member that has some, or is one, and Go's decoder skips keys it does not know.
      */
-    Map<String, @Nullable Object> write() {
-        Map<String, @Nullable Object> map = RpcEncoder.map(
-                "Addr", ip.getAddress(),
-                "DelegateCur", delegate,
-                "DelegateMax", delegateMax,
-                "DelegateMin", delegateMin,
-                "Name", name,
-                "Port", port,
-                "ProtocolCur", protocol,
-                "ProtocolMax", protocolMax,
-                "ProtocolMin", protocolMin,
-                "Status", status);
+    void write(MsgpackOutput out) {
+        int ours =
+                (capabilities.isEmpty() ? 0 : 1) + (phi.isPresent() ? 1 : 0) + (restarting ? 1 : 0) + (suspect ? 1 : 0);
+        out.packMapHeader(SERF_FIELDS + ours);
+        out.key("Addr").packBinary(ip.getAddress());
+        out.key("DelegateCur").packLong(delegate);
+        out.key("DelegateMax").packLong(delegateMax);
+        out.key("DelegateMin").packLong(delegateMin);
+        out.key("Name").packString(name);
+        out.key("Port").packLong(port);
+        out.key("ProtocolCur").packLong(protocol);
+        out.key("ProtocolMax").packLong(protocolMax);
+        out.key("ProtocolMin").packLong(protocolMin);
+        out.key("Status").packString(status);
         if (!capabilities.isEmpty()) {
-            map.put("Capabilities", capabilities);
+            out.key("Capabilities").packArrayHeader(capabilities.size());
+            capabilities.forEach(out::packString);
         }
         if (phi.isPresent()) {
-            map.put("Phi", phi.getAsDouble());
+            out.key("Phi").packDouble(phi.getAsDouble());
         }
         if (restarting) {
-            map.put("Restarting", true);
+            out.key("Restarting").packBoolean(true);
         }
         if (suspect) {
-            map.put("Suspect", true);
+            out.key("Suspect").packBoolean(true);
         }
-        map.put("Tags", tags);
-        return map;
+        out.key("Tags").packMapHeader(tags.size());
+        tags.forEach((key, value) -> out.key(key).packString(value));
     }
 
     /** {@code ip:port}, as Serf prints it: an IPv6 address in brackets. */

@@ -191,7 +191,7 @@ final class RpcSubscriptions implements AutoCloseable {
             if (!name.isEmpty()) {
                 Map<String, @Nullable Object> item = filter.extended() ? map("By", event.by()) : map();
                 item.put("Event", name);
-                item.put("Members", List.of(RpcMember.of(event.member()).write()));
+                item.put("Members", List.of(RpcMember.of(event.member())));
                 queue.offer(SendQueue.Item.of(item));
             }
         }

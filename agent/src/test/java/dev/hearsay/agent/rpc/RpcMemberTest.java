@@ -5,11 +5,44 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RpcMemberTest {
+    @Test
+    void eachCombinationOfOptionalFieldsIsReadAsWritten() throws IOException {
+        List<RpcMember> members = new ArrayList<>();
+        for (int bits = 0; bits < 16; bits++) {
+            members.add(new RpcMember(
+                    "n" + bits,
+                    InetAddress.getLoopbackAddress(),
+                    7946,
+                    Map.of("zone", "Zürich", "empty", ""),
+                    "alive",
+                    (bits & 1) != 0,
+                    1,
+                    2,
+                    3,
+                    4,
+                    5,
+                    6,
+                    (bits & 2) != 0 ? List.of("a", "b") : List.of(),
+                    (bits & 4) != 0,
+                    (bits & 8) != 0 ? OptionalDouble.of(0.5) : OptionalDouble.empty()));
+        }
+        byte[] bytes = RpcEncoder.encode(Map.of("Members", members));
+        RpcMap read = new RpcDecoder(new ByteArrayInputStream(bytes), bytes.length).next();
+        assertEquals(members, read.maps("Members").stream().map(RpcMember::read).toList());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "10.0.0.1, 10.0.0.1",
