@@ -12,10 +12,12 @@ import java.util.concurrent.TimeUnit;
 /**
  * What a member costs while nothing happens: one agent, then pools in one JVM over loopback sockets, LAN preset. Each size runs
  * in five processes side by side ({@code -Druns}). The tables have processor time and wake-ups by thread, and bytes by kind.
- * Linux only. The machine must be idle.
+ * {@code -Dwindows} measures several times in a row, to show how the cost falls with age. Linux only. The machine must be idle.
  */
 public final class Idle {
     private static final int RUNS = Integer.getInteger("runs", 5);
+
+    private static final int WINDOWS = Integer.getInteger("windows", 1);
 
     /** A young node exchanges more often. */
     private static final int SETTLE_SECONDS = 60;
@@ -36,35 +38,51 @@ public final class Idle {
             System.out.printf(
                     "%n%s: per member, median (least to most) of %d runs of %d s%n",
                     members == 1 ? "one agent" : members + " members in one process", RUNS, seconds);
-            measure(members, seconds).forEach(Idle::print);
+            measure(members, seconds);
         }
     }
 
-    private static Map<String, double[]> measure(int members, int seconds) throws InterruptedException, IOException {
+    private static void measure(int members, int seconds) throws InterruptedException, IOException {
         List<IdleRun> runs = new ArrayList<>();
         try {
             for (int i = 0; i < RUNS; i++) {
                 runs.add(new IdleRun(members));
                 runs.get(i).awaitStart();
             }
-            TimeUnit.SECONDS.sleep((members == 1 ? AGENT_SETTLE_SECONDS : SETTLE_SECONDS) - COMPILE_SECONDS);
+            int age = members == 1 ? AGENT_SETTLE_SECONDS : SETTLE_SECONDS;
+            TimeUnit.SECONDS.sleep(age - COMPILE_SECONDS);
             for (IdleRun run : runs) {
                 run.beginBytes();
             }
             TimeUnit.SECONDS.sleep(COMPILE_SECONDS);
-            for (IdleRun run : runs) {
-                run.begin();
-            }
-            TimeUnit.SECONDS.sleep(seconds);
-            Map<String, double[]> figures = new TreeMap<>();
-            for (int i = 0; i < RUNS; i++) {
-                for (Map.Entry<String, Double> figure : runs.get(i).end().entrySet()) {
-                    figures.computeIfAbsent(figure.getKey(), name -> new double[RUNS])[i] = figure.getValue();
+            for (int window = 0; window < WINDOWS; window++) {
+                for (IdleRun run : runs) {
+                    run.begin();
                 }
+                TimeUnit.SECONDS.sleep(seconds);
+                printTable(age + " to " + (age + seconds) + " s after the last start", runs, IdleRun::end);
+                age += seconds;
             }
-            return figures;
+            printTable("the whole time", runs, IdleRun::endBytes);
         } finally {
             runs.forEach(IdleRun::close);
+        }
+    }
+
+    private interface Measure {
+        Map<String, Double> of(IdleRun run) throws IOException;
+    }
+
+    private static void printTable(String title, List<IdleRun> runs, Measure measure) throws IOException {
+        Map<String, double[]> figures = new TreeMap<>();
+        for (int i = 0; i < RUNS; i++) {
+            for (Map.Entry<String, Double> figure : measure.of(runs.get(i)).entrySet()) {
+                figures.computeIfAbsent(figure.getKey(), name -> new double[RUNS])[i] = figure.getValue();
+            }
+        }
+        if (!figures.isEmpty()) {
+            System.out.println("-- " + title);
+            figures.forEach(Idle::print);
         }
     }
 

@@ -72,6 +72,12 @@ final class IdleRun implements AutoCloseable {
             }
         }
         figures.put("resident MB of the process", Machine.residentBytes(process.pid()) / (double) (1 << 20));
+        return figures;
+    }
+
+    /** Bytes a second and member since {@link #beginBytes}, by kind. */
+    Map<String, Double> endBytes() throws IOException {
+        Map<String, Double> figures = new TreeMap<>();
         Map<String, Long> sent = sent();
         double byteSeconds = Machine.seconds(bytesBegunAt) * members;
         sent.forEach((kind, bytes) ->

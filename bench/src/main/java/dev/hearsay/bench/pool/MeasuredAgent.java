@@ -20,6 +20,9 @@ final class MeasuredAgent implements AutoCloseable {
 
     private static final int LISTINGS = 5;
 
+    /** The serial collector leaves dead objects in place, except at every fourth full collection. A histogram counts them. */
+    private static final int HISTOGRAMS = 4;
+
     private final String host;
     private final Process process;
 
@@ -59,11 +62,16 @@ final class MeasuredAgent implements AutoCloseable {
         }
     }
 
-    /** Bytes of its live objects. Causes a full collection. */
+    /** Bytes of its live objects. Causes full collections. */
     long heapBytes() throws IOException, InterruptedException {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String histogram = run(jcmd, Long.toString(pid()), "GC.class_histogram").strip();
-        return Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1));
+        long least = Long.MAX_VALUE;
+        for (int i = 0; i < HISTOGRAMS; i++) {
+            String histogram =
+                    run(jcmd, Long.toString(pid()), "GC.class_histogram").strip();
+            least = Math.min(least, Long.parseLong(histogram.substring(histogram.lastIndexOf(' ') + 1)));
+        }
+        return least;
     }
 
     /** The median time of {@code ./hearsay members} as a whole process. */
