@@ -44,6 +44,8 @@ final class AddressWatch {
     /** The first address that was joined through, loopback aside. */
     private volatile @Nullable InetAddress seed;
 
+    private volatile boolean looking;
+
     /** On one thread at a time. */
     private boolean lost;
 
@@ -103,28 +105,37 @@ final class AddressWatch {
     }
 
     private void lookLater() {
-        driver.scheduleWithSlack(
-                () -> {
-                    try {
-                        if (!driver.stopped()) {
-                            threads.execute(this::look);
-                        }
-                    } catch (RejectedExecutionException e) {
-                        log.debug("node '{}' is gone, and its threads too", settings.name);
-                    }
-                },
-                PAUSE_NANOS,
-                SLACK_NANOS);
+        driver.scheduleWithSlack(this::onDue, PAUSE_NANOS, SLACK_NANOS);
+    }
+
+    /** Schedules the next look from the loop, which the resolver's thread would have to wake for that. */
+    private void onDue() {
+        if (driver.stopped()) {
+            return;
+        }
+        lookLater();
+        if (!looking) {
+            looking = true;
+            try {
+                threads.execute(this::look);
+            } catch (RejectedExecutionException e) {
+                looking = false;
+                log.debug("node '{}' is gone, and its threads too", settings.name);
+            }
+        }
     }
 
     private void look() {
-        InetAddress announced = announced();
-        if (listensOnOne()) {
-            lookAtBound();
-        } else if (announced.isLoopbackAddress() || !Interfaces.has(announced)) {
-            choose(announced);
+        try {
+            InetAddress announced = announced();
+            if (listensOnOne()) {
+                lookAtBound();
+            } else if (announced.isLoopbackAddress() || !Interfaces.has(announced)) {
+                choose(announced);
+            }
+        } finally {
+            looking = false;
         }
-        driver.execute(this::lookLater);
     }
 
     private void lookAtBound() {
