@@ -103,7 +103,8 @@ public final class Agent {
         RpcServer rpc = startRpc(cluster, handlers);
         Joining joining = new Joining(cluster, settings, lifecycle);
         dnsServer = settings.has(Setting.DNS_ADDR) ? startDns(cluster, joining) : null;
-        HttpHost host = new HttpHost(settings, lifecycle, joining, current, () -> figures(cluster, handlers, rpc));
+        HttpHost host =
+                new HttpHost(cluster, settings, lifecycle, joining, current, () -> figures(cluster, handlers, rpc));
         HttpServers http = HttpServers.start(cluster, host);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);

@@ -14,6 +14,7 @@ import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.node.NodeCluster;
+import dev.hearsay.api.node.Reading;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.wire.WireConfig;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -186,6 +188,11 @@ final class AgentCluster implements Cluster {
     /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
     Map<String, Object> figures() {
         return node.figures();
+    }
+
+    /** See {@link NodeCluster#readEachSecond}. */
+    Subscription readEachSecond(Consumer<Reading> reader) {
+        return node.readEachSecond(reader);
     }
 
     @Override

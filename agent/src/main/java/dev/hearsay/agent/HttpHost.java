@@ -3,7 +3,10 @@ package dev.hearsay.agent;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.node.Reading;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -13,6 +16,7 @@ import java.util.function.Supplier;
  * @param current those in force
  */
 record HttpHost(
+        AgentCluster cluster,
         AgentSettings settings,
         Lifecycle lifecycle,
         Joining joining,
@@ -36,6 +40,11 @@ record HttpHost(
             return "the agent is ending";
         }
         return joining.asked() ? "" : "the seeds have not all been asked yet";
+    }
+
+    @Override
+    public Cluster.Subscription readEachSecond(Consumer<Reading> reader) {
+        return cluster.readEachSecond(reader);
     }
 
     @Override

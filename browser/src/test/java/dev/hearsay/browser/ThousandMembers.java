@@ -7,6 +7,7 @@ import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.node.NodeCluster;
+import dev.hearsay.api.node.Reading;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
@@ -122,6 +123,13 @@ final class ThousandMembers implements AutoCloseable {
             @Override
             public String notReady() {
                 return "";
+            }
+
+            @Override
+            public Cluster.Subscription readEachSecond(Consumer<Reading> reader) {
+                synchronized (lock) {
+                    return ((NodeCluster<?>) simulation.cluster(0)).readEachSecond(reader);
+                }
             }
 
             @Override

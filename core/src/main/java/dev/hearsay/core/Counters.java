@@ -154,6 +154,13 @@ public final class Counters {
         STATE_REFUSED_FULL
     }
 
+    /** The values as they are now. */
+    public Counters copy() {
+        Counters copy = new Counters();
+        System.arraycopy(values, 0, copy.values, 0, values.length);
+        return copy;
+    }
+
     /** Adds one. */
     public void count(Counter counter) {
         values[counter.ordinal()]++;

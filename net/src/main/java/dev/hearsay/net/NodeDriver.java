@@ -360,9 +360,11 @@ final class NodeDriver implements NodeLoop, Outbox {
                 timer, delayNanos, System.nanoTime(), () -> input((node, now, out) -> node.onTimer(timer, now, out)));
     }
 
-    /** Runs the action at the node's first wake-up after the delay, at most the slack later; never once it has stopped. */
-    void scheduleWithSlack(Runnable action, long delayNanos, long slackNanos) {
-        timers.add(System.nanoTime() + delayNanos, slackNanos, action);
+    /** Runs the action at the node's first wake-up after the delay, at most the slack later. A stopped node does not wake up. */
+    @Override
+    public void scheduleWithSlack(Runnable action, long delayNanos, long slackNanos) {
+        // After the turn: an action that moved the alarm between two timers would hide a pause from the second.
+        timers.add(System.nanoTime() + delayNanos, slackNanos, () -> execute(action));
         setAlarm();
     }
 

@@ -9,6 +9,13 @@ package dev.hearsay.wire;
 public final class DropCounters {
     private final long[] values = new long[DropReason.values().length];
 
+    /** The values as they are now. */
+    public DropCounters copy() {
+        DropCounters copy = new DropCounters();
+        System.arraycopy(values, 0, copy.values, 0, values.length);
+        return copy;
+    }
+
     /** Adds one. */
     public void count(DropReason reason) {
         values[reason.ordinal()]++;

@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,10 +50,12 @@ public final class HttpServer implements AutoCloseable {
         this.agent = agent;
         this.limits = limits;
         this.first = address.getAddress().isLoopbackAddress() ? new FirstConnection(socket) : null;
-        this.recording = Recording.of(cluster, agent);
-        this.subscriptions = Stream.of(new ClusterFeed(recording.feed()), recording.sampler(), recording.history())
-                .map(cluster::listen)
-                .toList();
+        this.recording = Recording.of(cluster);
+        this.subscriptions = List.of(
+                cluster.listen(new ClusterFeed(recording.feed())),
+                cluster.listen(recording.sampler()),
+                cluster.listen(recording.history()),
+                agent.readEachSecond(recording.sampler()::onReading));
     }
 
     /**
@@ -141,7 +142,6 @@ public final class HttpServer implements AutoCloseable {
 
     private void serve() {
         try {
-            recording.sampler().start();
             JettyServer server = first == null || first.await() ? assemble() : null;
             if (server != null) {
                 server.start();

@@ -7,11 +7,13 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.node.NodeCluster;
+import dev.hearsay.api.node.Reading;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /** An agent around a cluster that is what the test says. */
 public final class FakeHost implements RunningAgent {
@@ -27,6 +29,9 @@ public final class FakeHost implements RunningAgent {
 
     /** The flags it was started with. */
     public final Map<Setting, List<String>> flags = new ConcurrentHashMap<>();
+
+    /** Takes the readings of a cluster that makes none itself. */
+    public volatile Consumer<Reading> reader = reading -> {};
 
     private final Cluster cluster;
 
@@ -47,6 +52,12 @@ public final class FakeHost implements RunningAgent {
     @Override
     public String notReady() {
         return notReady;
+    }
+
+    @Override
+    public Cluster.Subscription readEachSecond(Consumer<Reading> reader) {
+        this.reader = reader;
+        return cluster instanceof NodeCluster<?> node ? node.readEachSecond(reader) : () -> {};
     }
 
     @Override

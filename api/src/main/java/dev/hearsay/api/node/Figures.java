@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 
 /** A node's figures at one moment, copied cheaply on its loop; {@link #byName} names them for whoever asks. */
 public final class Figures {
-    // An agent asks for all figures each second, so the names are made once.
     private static final List<String> TRAFFIC_NAMES = Stream.of(Traffic.Kind.values())
             .map(kind -> "hearsay." + kind.key())
             .toList();
@@ -33,17 +32,48 @@ public final class Figures {
             .toList();
 
     private final Vitals vitals;
-    private final long[] counters;
-    private final long[] drops;
+    private final Counters counters;
+    private final DropCounters drops;
     private final Traffic traffic;
     private final StateVitals state;
 
-    private Figures(Vitals vitals, long[] counters, long[] drops, Traffic traffic, StateVitals state) {
+    /** Copies the counters. */
+    public Figures(Vitals vitals, StateVitals state, Counters counters, DropCounters drops, Traffic traffic) {
         this.vitals = vitals;
-        this.counters = counters;
-        this.drops = drops;
-        this.traffic = traffic;
         this.state = state;
+        this.counters = counters.copy();
+        this.drops = drops.copy();
+        this.traffic = traffic.copy();
+    }
+
+    /** Health and queues of the node. */
+    public Vitals vitals() {
+        return vitals;
+    }
+
+    /** Size and queues of its shared state. */
+    public StateVitals state() {
+        return state;
+    }
+
+    /** What the node counted. */
+    public long get(Counter counter) {
+        return counters.get(counter);
+    }
+
+    /** What the driver counted. */
+    public long get(Traffic.Kind kind) {
+        return traffic.get(kind);
+    }
+
+    /** How much input was dropped, for all reasons together. */
+    public long dropped() {
+        return drops.total();
+    }
+
+    /** The queued updates that are neither user events nor queries. */
+    public static int queuedIntents(Vitals vitals) {
+        return vitals.queuedUpdates() - vitals.queuedEvents() - vitals.queuedQueries();
     }
 
     /** Lamport time of membership intents. */
@@ -53,19 +83,7 @@ public final class Figures {
 
     /** Copies what the node and the driver counted. */
     public static Figures of(Node node, DropCounters drops, Traffic traffic) {
-        Counters from = node.counters();
-        Counter[] kinds = Counter.values();
-        long[] counters = new long[kinds.length];
-        for (Counter kind : kinds) {
-            counters[kind.ordinal()] = from.get(kind);
-        }
-        DropReason[] reasons = DropReason.values();
-        long[] dropped = new long[reasons.length];
-        for (DropReason reason : reasons) {
-            dropped[reason.ordinal()] = drops.get(reason);
-        }
-        return new Figures(
-                node.vitals(), counters, dropped, traffic.copy(), node.state().vitals());
+        return new Figures(node.vitals(), node.state().vitals(), node.counters(), drops, traffic);
     }
 
     /** How suspicious the silence of each member is, of those that are judged by their heartbeats. */
@@ -115,7 +133,7 @@ public final class Figures {
         put(stats, "event_time", vitals.eventTime());
         put(stats, "failed", countGone(snapshot, MemberState.DEAD));
         put(stats, "health_score", vitals.health());
-        put(stats, "intent_queue", vitals.queuedUpdates() - vitals.queuedEvents() - vitals.queuedQueries());
+        put(stats, "intent_queue", queuedIntents(vitals));
         put(stats, "left", countGone(snapshot, MemberState.LEFT));
         put(stats, "member_time", vitals.memberTime());
         put(stats, "members", snapshot.members().size());
@@ -153,10 +171,10 @@ public final class Figures {
             put(stats, TRAFFIC_NAMES.get(kind.ordinal()), figures.traffic.get(kind));
         }
         for (Counter counter : Counter.values()) {
-            put(stats, COUNTER_NAMES.get(counter.ordinal()), figures.counters[counter.ordinal()]);
+            put(stats, COUNTER_NAMES.get(counter.ordinal()), figures.get(counter));
         }
         for (DropReason reason : DropReason.values()) {
-            long dropped = figures.drops[reason.ordinal()];
+            long dropped = figures.drops.get(reason);
             if (dropped > 0) {
                 put(stats, "hearsay.dropped_" + reason.name().toLowerCase(Locale.ROOT), dropped);
             }

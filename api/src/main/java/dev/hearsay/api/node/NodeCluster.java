@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -365,6 +366,13 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
     public final Map<String, Object> figures() {
         return Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
+    }
+
+    /** Hands out a reading at once and then each second. The reader runs on the loop, and must not block. */
+    public final Subscription readEachSecond(Consumer<Reading> reader) {
+        Readings readings = new Readings(driver, state, reader);
+        command(readings::begin);
+        return readings;
     }
 
     @Override

@@ -33,6 +33,11 @@ public interface NodeLoop {
      */
     Runnable schedule(Runnable action, long delayNanos);
 
+    /** Runs the action on the loop after the delay, or up to the slack later if that saves a wake-up. */
+    default void scheduleWithSlack(Runnable action, long delayNanos, long slackNanos) {
+        schedule(action, delayNanos + slackNanos / 2);
+    }
+
     /** Monotonic nanoseconds; any thread. */
     long nanoTime();
 

@@ -21,25 +21,25 @@ public record Recording(
     private static final int FIGURES_TOLD = 64;
 
     /** Makes it for one server; nothing begins yet. */
-    public static Recording of(Cluster cluster, RunningAgent agent) {
+    public static Recording of(Cluster cluster) {
         String epoch = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         Feed figures = new Feed(epoch + ".figures", FIGURES_TOLD);
+        String kind = FeedKind.FIGURES.text();
         return new Recording(
                 new Feed(epoch),
                 new StateFeed(epoch + ".state"),
                 new ServiceFeed(epoch + ".service"),
                 figures,
-                new FigureSampler(cluster, agent::figures, sample -> figures.publish(FeedKind.FIGURES.text(), sample)),
+                new FigureSampler(cluster, sample -> figures.publishLazily(kind, sample)),
                 new MemberHistory());
     }
 
-    /** Stops sampling and ends all feeds. */
+    /** Ends all feeds. */
     @Override
     public void close() {
         feed.end();
         stateFeed.close();
         serviceFeed.close();
-        sampler.close();
         figureFeed.end();
     }
 }

@@ -1,7 +1,10 @@
 package dev.hearsay.agent.http.routes;
 
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.node.Reading;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** The agent as its HTTP interface sees it: what it says of itself, and its end. Any thread. */
 public interface RunningAgent {
@@ -16,6 +19,9 @@ public interface RunningAgent {
 
     /** What the agent and its node counted, by name: each a {@code Long}, a {@code Boolean} or a word. */
     Map<String, ?> figures();
+
+    /** Hands out a reading of the node at once and then each second. The reader must not block. */
+    Cluster.Subscription readEachSecond(Consumer<Reading> reader);
 
     /** What the agent was told. */
     AgentSettings settings();

@@ -4,6 +4,7 @@ import dev.hearsay.agent.http.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,10 @@ public final class Feed {
         private final long number;
         private final String kind;
         private final String about;
-        private final Record value;
+        private final Supplier<? extends Record> value;
         private @Nullable String data;
 
-        private Entry(long number, String kind, String about, Record value) {
+        private Entry(long number, String kind, String about, Supplier<? extends Record> value) {
             this.number = number;
             this.kind = kind;
             this.about = about;
@@ -55,7 +56,7 @@ public final class Feed {
         /** Its JSON. */
         public synchronized String data() {
             if (data == null) {
-                data = Json.text(value);
+                data = Json.text(value.get());
             }
             return data;
         }
@@ -91,7 +92,16 @@ public final class Feed {
     }
 
     /** The same, about something by which a reader may choose it. */
-    public synchronized void publish(String kind, String about, Record data) {
+    public void publish(String kind, String about, Record data) {
+        add(kind, about, () -> data);
+    }
+
+    /** Adds an event whose data is made when it is first read. */
+    public void publishLazily(String kind, Supplier<? extends Record> data) {
+        add(kind, "", data);
+    }
+
+    private synchronized void add(String kind, String about, Supplier<? extends Record> data) {
         if (!ended) {
             newest++;
             ring[(int) (newest % ring.length)] = new Entry(newest, kind, about, data);
