@@ -48,7 +48,7 @@ public final class ConsulBench {
                     "-join=" + HostPort.of(pool.nodes().get(0).self().address()),
                     "-stop-with-parent"));
             try {
-                for (int i = 0; i < INSTANCES; i++) {
+                for (int i = INSTANCES - 1; i >= 0; i -= INSTANCES / MEMBERS) {
                     awaitEntry("catalog/service/" + instance(i).name() + "?filter=ServicePort=="
                             + instance(i).port());
                 }

@@ -28,10 +28,11 @@ final class Load {
         try (Client client = new Client()) {
             Load load = new Load(server.pid(), client);
             load.settle();
+            row("resident at first, MB", Machine.residentBytes(server.pid()) / 1e6);
             row("answer, KB", client.get(path(0)).bytes() / 1e3);
             load.lookUp("look-up", false);
             load.lookUp("look-up with a new filter", true);
-            row("resident, MB", Machine.residentBytes(server.pid()) / 1e6);
+            row("resident after the look-ups, MB", Machine.residentBytes(server.pid()) / 1e6);
             load.holdAndWake(held);
         }
     }

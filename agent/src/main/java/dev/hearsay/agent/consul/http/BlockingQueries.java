@@ -73,9 +73,9 @@ public final class BlockingQueries {
         long known = request.unsigned("index");
         long waitNanos = request.waitTime().toNanos();
         View view = view(request);
-        refresh(view, lookup);
-        if (known != view.index) {
-            answer.complete(reply(view, lookup));
+        Reply present = reply(view, lookup);
+        if (known != present.index()) {
+            answer.complete(present);
             return;
         }
         idle.remove(view.key);
@@ -126,7 +126,6 @@ public final class BlockingQueries {
     private void expire(View view, CompletableFuture<Reply> answer) {
         Lookup<?> lookup = requireNonNull(view.lookup);
         try {
-            refresh(view, lookup);
             answer.complete(reply(view, lookup));
         } catch (RuntimeException e) {
             answer.completeExceptionally(e);
@@ -138,8 +137,8 @@ public final class BlockingQueries {
         for (View view : List.copyOf(watched.values())) {
             Lookup<?> lookup = view.lookup;
             try {
-                if (lookup != null && lookup.topic() == topic) {
-                    refresh(view, lookup);
+                if (lookup != null && lookup.topic() == topic && !isCurrent(view, lookup)) {
+                    render(view, lookup);
                 }
             } catch (RuntimeException e) {
                 List.copyOf(view.held).forEach(answer -> answer.completeExceptionally(e));
@@ -147,18 +146,18 @@ public final class BlockingQueries {
         }
     }
 
-    private void refresh(View view, Lookup<?> lookup) {
+    private static boolean isCurrent(View view, Lookup<?> lookup) {
         Object source = lookup.source().get();
-        if (source.equals(view.source)) {
-            // The next comparison then ends at identity.
-            view.source = source;
-        } else {
-            render(view, lookup);
+        if (!source.equals(view.source)) {
+            return false;
         }
+        // The next comparison then ends at identity.
+        view.source = source;
+        return true;
     }
 
     private Reply reply(View view, Lookup<?> lookup) {
-        Reply reply = cached.get(view);
+        Reply reply = isCurrent(view, lookup) ? cached.get(view) : null;
         return reply != null ? reply : render(view, lookup);
     }
 
@@ -167,6 +166,7 @@ public final class BlockingQueries {
         T source = lookup.source().get();
         Reply rendered = lookup.render().apply(source);
         byte[] digest = sha256.digest(rendered.body());
+        boolean repeated = view.index != 0;
         boolean changed = rendered.status() != view.status || !Arrays.equals(digest, view.digest);
         if (changed) {
             view.status = rendered.status();
@@ -174,8 +174,11 @@ public final class BlockingQueries {
             view.index = rendered.index() > view.index ? rendered.index() : clock.next();
         }
         Reply reply = rendered.withIndex(view.index);
-        cache(view, reply);
-        view.source = source;
+        // Questions that come only once would push the others out, and fill the old generation with garbage.
+        if (repeated) {
+            cache(view, reply);
+            view.source = source;
+        }
         if (changed) {
             List.copyOf(view.held).forEach(answer -> answer.complete(reply));
         }

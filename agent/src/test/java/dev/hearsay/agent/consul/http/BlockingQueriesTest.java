@@ -37,6 +37,7 @@ class BlockingQueriesTest {
                 .mapToObj(i -> ask("/a?index=" + index + "&wait=" + i + "s"))
                 .toList();
         assertTrue(held.stream().noneMatch(CompletableFuture::isDone));
+        renderings = 0;
         change("two");
         assertEquals(
                 List.of(index("/a")),
@@ -45,7 +46,7 @@ class BlockingQueriesTest {
                         .distinct()
                         .toList());
         assertTrue(index("/a") > index);
-        assertEquals(2, renderings);
+        assertEquals(1, renderings);
     }
 
     @ParameterizedTest
@@ -79,8 +80,9 @@ class BlockingQueriesTest {
     @Test
     void aCancelledRequestLeavesNoWorkBehind() {
         ask("/a?index=" + index("/a")).cancel(false);
+        renderings = 0;
         change("two");
-        assertEquals(1, renderings);
+        assertEquals(0, renderings);
         assertEquals(-1, loop.runScheduledPendingTasks());
     }
 
@@ -88,9 +90,10 @@ class BlockingQueriesTest {
     void anAnswerThatHasLeftTheCacheKeepsItsIndex() {
         source = "x".repeat(BlockingQueries.MAX_CACHED_BYTES / 2 + 1);
         long index = index("/a");
-        index("/b");
+        List.of("/a", "/b", "/b").forEach(this::index);
+        renderings = 0;
         assertEquals(index, index("/a"));
-        assertEquals(3, renderings);
+        assertEquals(1, renderings);
     }
 
     @Test
