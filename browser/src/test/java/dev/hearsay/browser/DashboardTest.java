@@ -172,6 +172,33 @@ class DashboardTest {
     }
 
     @Test
+    void aServiceOfAnotherMemberAppearsShowsWhyItIsCriticalAndGoes() throws Exception {
+        live(1, "#/services");
+        browser.find("#services-empty");
+        send(2, "POST", "/v1/agent/services", "{\"name\":\"cache\",\"port\":6379}");
+        send(2, "POST", "/v1/agent/services", "{\"name\":\"web\",\"check\":{\"ttl\":\"1h\",\"status\":\"passing\"}}");
+        browser.says("#instances", "cache").click("[data-id=web] button").says("[data-id=web]", "Weight");
+
+        send(2, "PUT", "/v1/agent/checks/service:web", "{\"status\":\"critical\",\"output\":\"" + HOSTILE + "\"}");
+        browser.says("#instances > :first-child", HOSTILE).says("#services > :first-child", "web down");
+        assertEquals(true, browser.run("return document.activeElement.matches('[data-id=web] [aria-expanded=true]')"));
+        browser.accessible("services").picture("dashboard-services");
+        browser.dark(true)
+                .size(360, 740)
+                .accessible("services, on a phone, dark")
+                .fits();
+        browser.dark(false).size(1280, 900);
+
+        browser.type("#services-filter", "6379").says("#instances-range", "1 that match, of 2");
+        browser.click("#services a").says("#instances-title", "Instances of cache");
+        send(2, "DELETE", "/v1/agent/services/cache", "");
+        browser.says("#instances-none", "No member offers this service");
+        browser.run("location.hash = '#/members/orders-2'");
+        browser.says("#member-services", "web critical");
+        send(2, "DELETE", "/v1/agent/services/web", "");
+    }
+
+    @Test
     void whenTheAgentIsGoneThePageSaysSoAndWhenItIsBackThePageIsTrueAgain() throws Exception {
         AgentProcess third = agent("orders-4", 4, "-join=" + NET + 1);
         try {
@@ -260,7 +287,7 @@ class DashboardTest {
 
     @Test
     void everyFormOfThePageIsUsableForEverybody() throws IOException {
-        for (String page : List.of("members", "events", "query", "state", "figures")) {
+        for (String page : List.of("members", "services", "events", "query", "state", "figures")) {
             live(1, "#/" + page);
             browser.find("#page-" + page);
             browser.accessible(page).fits().picture("dashboard-" + page);

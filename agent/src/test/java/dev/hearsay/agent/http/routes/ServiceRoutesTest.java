@@ -119,6 +119,7 @@ class ServiceRoutesTest {
         says("65535", register(400, "{'name':'web','port':80000}"));
         says("no field 'tll', only id, name, notes", register(400, "{'name':'web','check':{'tll':'1s'}}"));
         says("checks/0/ttl: ", register(400, "{'name':'web','checks':[{'ttl':'soon'}]}"));
+        says("script", register(400, "{'name':'web','check':{'args':['true'],'interval':'1s'}}"));
         says("passing, warning or critical", ask(400, "GET", "/v1/services?status=up", ""));
         says("kind=service", ask(400, "GET", "/v1/stream?service=web", ""));
         assertEquals(List.of(), node.services().names());

@@ -14,6 +14,7 @@ import { figuresView } from "./views/figures.js";
 import { memberView } from "./views/member.js";
 import { membersView } from "./views/members.js";
 import { queryView } from "./views/query.js";
+import { servicesView } from "./views/services.js";
 import { stateView } from "./views/state.js";
 import { tokenForm } from "./views/token.js";
 
@@ -29,11 +30,13 @@ const app = {
   announcer,
   session,
   shared: new SideStream(api, "state", (event) => event.event !== "progress" && frames.mark(...takeEvent(state, event, Date.now()))),
+  services: new SideStream(api, "service", () => {}),
   figures: new SideStream(api, "figures", () => {}),
 };
 session.listen((event) => {
   if (event.event === "loaded") {
     app.shared.retryNow();
+    app.services.retryNow();
     app.figures.retryNow();
   }
 });
@@ -41,6 +44,7 @@ session.listen((event) => {
 const views = {
   members: membersView(app),
   member: memberView(app),
+  services: servicesView(app),
   events: eventsView(app),
   query: queryView(app),
   state: stateView(app),

@@ -17,13 +17,15 @@ export const COLUMNS = ["status", "name", "address", "rtt", "tags", "incarnation
 /**
  * A test for members by what the reader has typed: words, all of which must be found in name, address, or a tag as key=value;
  * a word with "=" is looked for in tags alone: its key must be the tag's, and its value begin so. Case does not matter.
+ *
+ * @param contains looks for a word in something other than a member
  */
-export function matcher(text) {
+export function matcher(text, contains = has) {
   const words = text
     .toLowerCase()
     .split(/\s+/)
     .filter((word) => word !== "");
-  return (member) => words.every((word) => has(member, word));
+  return (item) => words.every((word) => contains(item, word));
 }
 
 /** Members in the order of a column; equal ones by name. */

@@ -47,8 +47,12 @@ export function outline(path, status, x, y, radius) {
   }
 }
 
+/* Instances and checks borrow the looks of members. */
+const LIKE = { passing: "alive", warning: "suspect", critical: "failed" };
+
 /** A small picture of a status for beside its name; screen readers have the name. */
-export function statusIcon(status) {
+export function statusIcon(name) {
+  const status = LIKE[name] ?? name;
   const svg = document.createElementNS(SVG, "svg");
   svg.setAttribute("viewBox", "-8 -8 16 16");
   svg.setAttribute("class", "status-icon");

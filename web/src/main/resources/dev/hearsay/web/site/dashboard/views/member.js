@@ -9,13 +9,18 @@ import { ownName, roundTrip, sameTags } from "../store.js";
 import { cut, payloadText, shown, visible } from "../text.js";
 import { actionsCard } from "./actions.js";
 import { eventLine, memberLink } from "./lines.js";
-import { card } from "./parts.js";
+import { offeredCard } from "./offered.js";
+import { card, seldom } from "./parts.js";
 import { setText } from "./table.js";
 
 /** How many of the nearest and of the farthest members are listed. */
 const NEAREST = 5;
 /** Most of its facts that are listed. */
 const FACTS = 100;
+/** The shortest time between two readings of its facts. */
+const FACTS_MILLIS = 1000;
+/** The keys of the facts that hold its services, in binary. They have a card of their own. */
+const SERVICE_FACTS = /^hearsay\.service(\/|s$)/;
 /** Most changes of its history that are listed. */
 const HISTORY = 100;
 const NO_HISTORY = { entries: [], forgotten: 0, problem: "" };
@@ -26,6 +31,8 @@ export function memberView(app) {
   const view = { name: "", ends: [], told: null, history: NO_HISTORY };
   const parts = skeleton();
   const actions = actionsCard(app, () => view.name);
+  const offered = offeredCard(app.api);
+  parts.side.prepend(offered.element);
   parts.side.append(actions.element);
   const draw = (topics) => {
     const member = state.members.get(view.name);
@@ -39,9 +46,13 @@ export function memberView(app) {
     if (topics.has("events") || topics.has("history") || topics.has("shown")) {
       drawHistory(parts, state, view);
     }
+    if (topics.has("agent") || topics.has("shown")) {
+      offered.load(view.name);
+    }
     actions.draw(member);
   };
   const facts = () => showFacts(app, parts, view.name);
+  const factsChanged = seldom(FACTS_MILLIS, facts);
   return {
     element: parts.element,
     title: () => visible(cut(view.name, 60)),
@@ -57,7 +68,7 @@ export function memberView(app) {
             news.kind === "gap" ||
             (news.kind === "state" && news.data.type === "fact" && news.data.collection === view.name)
           ) {
-            facts();
+            factsChanged();
           }
         }),
       ];
@@ -254,13 +265,14 @@ async function showFacts(app, parts, name) {
   try {
     const answer = await app.api.get(path("v1", "state", "facts", name) + `?limit=${FACTS}`);
     const text = (plain, base64, most) => shown(payloadText(plain, base64), most);
+    const facts = answer.facts.filter((fact) => !SERVICE_FACTS.test(fact.key ?? ""));
     shownNow = [
-      answer.facts.length === 0
-        ? el("p", { class: "empty" }, "It tells nothing of itself there.")
+      facts.length === 0
+        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "Those that hold its services are not listed here." : "It tells nothing of itself there.")
         : el(
             "dl",
             { class: "facts" },
-            answer.facts.flatMap((fact) => [
+            facts.flatMap((fact) => [
               el("dt", {}, text(fact.key, fact.key_base64, 60)),
               el("dd", {}, text(fact.value, fact.value_base64, 300)),
             ]),

@@ -1,13 +1,11 @@
 /** The first page: who is there, as a picture and as a table, and what happened last. */
 import { el } from "../common/dom.js";
-import { count } from "../format.js";
 import { matcher } from "../order.js";
-import { statusIcon } from "../status.js";
-import { STATUSES, countStatuses, isListed } from "../store.js";
+import { countStatuses, isListed } from "../store.js";
 import { eventLine } from "./lines.js";
 import { MemberMap } from "./map.js";
-import { card, page, searchField } from "./parts.js";
-import { MemberTable, setText } from "./table.js";
+import { card, page, searchField, statusCounts } from "./parts.js";
+import { MemberTable } from "./table.js";
 
 /** Most changes beside the picture. */
 const LATEST = 6;
@@ -21,7 +19,8 @@ export function membersView(app) {
   const changed = () => frames.mark("filter");
   const map = new MemberMap(app, () => (filtered(filter) ? (member) => passes(filter, member) : null));
   const table = new MemberTable(app, (name) => map.mark(name));
-  const counts = statusCounts(filter, changed);
+  const statuses = ["alive", "suspect", "failed", "leaving", "left"];
+  const counts = statusCounts({ id: "counts", of: "members", statuses }, filter.statuses, changed);
   const input = searchField("members-filter", "name, address, or tag=value");
   input.addEventListener("input", () => {
     filter.test = matcher(input.value);
@@ -87,43 +86,6 @@ function filtered(filter) {
 
 function passes(filter, member) {
   return (filter.statuses.size === 0 || filter.statuses.has(member.status)) && filter.test(member);
-}
-
-/* How many have each status; each a switch that shows only those. */
-function statusCounts(filter, changed) {
-  const parts = new Map();
-  for (const status of ["alive", "suspect", "failed", "leaving", "left"]) {
-    const number = el("strong", {}, "0");
-    const button = el(
-      "button",
-      { type: "button", class: "count", "aria-pressed": "false", "data-status-filter": status },
-      statusIcon(status),
-      number,
-      status,
-    );
-    button.addEventListener("click", () => {
-      const on = !filter.statuses.delete(status);
-      if (on) {
-        filter.statuses.add(status);
-      }
-      button.setAttribute("aria-pressed", String(on));
-      changed();
-    });
-    parts.set(status, { button, number });
-  }
-  return {
-    element: el(
-      "div",
-      { class: "counts", id: "counts", role: "group", "aria-label": "Show only members that are" },
-      [...parts.values()].map((part) => part.button),
-    ),
-    show: (counts) => {
-      for (const status of STATUSES) {
-        setText(parts.get(status).number, count(counts.get(status)));
-        parts.get(status).button.dataset.count = counts.get(status);
-      }
-    },
-  };
 }
 
 function emptyHint(app, filter) {

@@ -1,5 +1,8 @@
 /** Pieces of which the pages are made. */
 import { el } from "../common/dom.js";
+import { count } from "../format.js";
+import { statusIcon } from "../status.js";
+import { setText } from "./table.js";
 
 /** A page: a section with a heading, of which `beside` stands in the same line. */
 export function page(name, title, beside, ...children) {
@@ -46,4 +49,41 @@ export function seldom(millis, read) {
     }
   };
   return ask;
+}
+
+/** How many have each status. Each count is a switch that puts its status into the set `chosen`; {element, show(counts)}. */
+export function statusCounts({ id, of, statuses }, chosen, changed) {
+  const parts = new Map();
+  for (const status of statuses) {
+    const number = el("strong", {}, "0");
+    const button = el(
+      "button",
+      { type: "button", class: "count", "aria-pressed": "false", "data-status-filter": status },
+      statusIcon(status),
+      number,
+      status,
+    );
+    button.addEventListener("click", () => {
+      const on = !chosen.delete(status);
+      if (on) {
+        chosen.add(status);
+      }
+      button.setAttribute("aria-pressed", String(on));
+      changed();
+    });
+    parts.set(status, { button, number });
+  }
+  return {
+    element: el(
+      "div",
+      { class: "counts", id, role: "group", "aria-label": `Show only ${of} that are` },
+      [...parts.values()].map((part) => part.button),
+    ),
+    show: (counts) => {
+      for (const status of statuses) {
+        setText(parts.get(status).number, count(counts.get(status)));
+        parts.get(status).button.dataset.count = counts.get(status);
+      }
+    },
+  };
 }

@@ -1,11 +1,12 @@
 /** Members as a table: sorted, filtered, in pages of rows that are filled anew rather than made anew. */
 import { el } from "../common/dom.js";
-import { count, duration } from "../format.js";
+import { duration } from "../format.js";
 import { COLUMNS, address, sorted, tagsText } from "../order.js";
 import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
 import { ownName, roundTrip } from "../store.js";
 import { shown } from "../text.js";
+import { Pager } from "./rows.js";
 
 /** Rows of a page. */
 export const ROWS = 25;
@@ -21,9 +22,8 @@ export class MemberTable {
   #app;
   /* Whoever failed or is suspected comes first: that is what one looks for. */
   #sort = { column: "status", down: false };
-  #page = 0;
+  #pager;
   #rows = [];
-  #members = [];
   #onHover;
 
   constructor(app, onHover) {
@@ -31,9 +31,7 @@ export class MemberTable {
     this.#onHover = onHover;
     this.heads = new Map(COLUMNS.map((column) => [column, this.#head(column)]));
     this.body = el("tbody", {});
-    this.range = el("p", { class: "quiet", id: "members-range", role: "status" });
-    this.before = el("button", { type: "button", id: "members-before", onclick: () => this.#turn(-1) }, "Before");
-    this.after = el("button", { type: "button", id: "members-after", onclick: () => this.#turn(1) }, "Next");
+    this.#pager = new Pager("members", ROWS, () => app.frames.mark("table"));
     this.empty = el("div", { class: "empty", hidden: true });
     this.element = el(
       "div",
@@ -44,7 +42,7 @@ export class MemberTable {
         el("table", { id: "members-table" }, el("thead", {}, el("tr", {}, [...this.heads.values()])), this.body),
         this.empty,
       ),
-      el("div", { class: "row pager" }, this.range, this.before, this.after),
+      this.#pager.element,
     );
     this.#showSort();
   }
@@ -52,23 +50,14 @@ export class MemberTable {
   /** Fills the table with those members, of so many in all; hint is what to say if there are none. */
   show(members, total, hint) {
     const own = ownName(this.#app.state);
-    this.#members = sorted(this.#app.state, members, this.#sort.column, this.#sort.down, own);
-    this.#page = Math.max(0, Math.min(this.#page, Math.ceil(members.length / ROWS) - 1));
-    this.#fill(own);
-    const first = this.#page * ROWS;
-    const last = Math.min(members.length, first + ROWS);
-    const of = members.length === total ? count(total) : `${count(members.length)} that match, of ${count(total)}`;
-    setText(this.range, members.length === 0 ? `None of ${count(total)}` : `${count(first + 1)} to ${count(last)} of ${of}`);
-    this.before.disabled = first === 0;
-    this.after.disabled = last >= members.length;
+    this.#fill(this.#pager.part(sorted(this.#app.state, members, this.#sort.column, this.#sort.down, own), total), own);
     this.empty.hidden = members.length > 0;
     if (members.length === 0) {
       this.empty.replaceChildren(hint);
     }
   }
 
-  #fill(own) {
-    const shownNow = this.#members.slice(this.#page * ROWS, this.#page * ROWS + ROWS);
+  #fill(shownNow, own) {
     while (this.#rows.length < shownNow.length) {
       this.#rows.push(this.#row());
     }
@@ -148,7 +137,7 @@ export class MemberTable {
 
   #sortBy(column) {
     this.#sort = { column, down: this.#sort.column === column && !this.#sort.down };
-    this.#page = 0;
+    this.#pager.reset();
     this.#showSort();
     this.#app.frames.mark("table");
   }
@@ -157,11 +146,6 @@ export class MemberTable {
     for (const [column, head] of this.heads) {
       head.setAttribute("aria-sort", column !== this.#sort.column ? "none" : this.#sort.down ? "descending" : "ascending");
     }
-  }
-
-  #turn(pages) {
-    this.#page += pages;
-    this.#app.frames.mark("table");
   }
 }
 
