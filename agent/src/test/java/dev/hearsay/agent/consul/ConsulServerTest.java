@@ -52,6 +52,7 @@ class ConsulServerTest {
         assertField("agent/members", "/0/Status", "1");
         assertField("agent/services", "/w1/Service", "'web'");
         assertField("agent/service/w1", "/Address", "''");
+        assertEquals(501, site.get("agent/service/w1?hash=1").status());
         assertField("agent/checks", "/service:w1/ServiceName", "'web'");
         assertField("agent/health/service/id/w2", "/AggregatedStatus", "'passing'");
         assertField("status/leader", "", "'" + HostPort.of(site.cluster.self().address()) + "'");

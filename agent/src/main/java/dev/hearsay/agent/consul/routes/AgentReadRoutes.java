@@ -1,6 +1,9 @@
 package dev.hearsay.agent.consul.routes;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.consul.http.Refusal;
@@ -19,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** {@code /v1/status} and the reads of {@code /v1/agent}: this member, its services and its checks. */
@@ -59,6 +63,8 @@ public final class AgentReadRoutes {
             int delegateMax,
             int delegateCur) {}
 
+    record HashedService(@JsonUnwrapped AgentService definition, String contentHash) {}
+
     record ServiceHealth(String aggregatedStatus, AgentService service, List<HealthCheck> checks) {}
 
     public void addTo(Routes routes) {
@@ -71,9 +77,7 @@ public final class AgentReadRoutes {
                 "agent/services",
                 request ->
                         request.reply(AgentService.byId(instances(), Selection.filter(request, AgentService.class))));
-        routes.get(
-                "agent/service/",
-                request -> request.reply(AgentService.of(withId(request).service())));
+        routes.get("agent/service/", this::service);
         routes.get("agent/checks", this::checks);
         routes.get("agent/health/service/id/", this::healthById);
         routes.get("agent/health/service/name/", this::healthByName);
@@ -120,6 +124,15 @@ public final class AgentReadRoutes {
                 versions.delegateMin(),
                 versions.delegateMax(),
                 versions.delegate());
+    }
+
+    private Reply service(Request request) {
+        if (!request.first("hash").isEmpty()) {
+            throw new Refusal(501, "Hearsay does not wait on ?hash: watch /v1/health/service/NAME with ?index");
+        }
+        AgentService service = AgentService.of(withId(request).service());
+        String hash = UUID.nameUUIDFromBytes(service.toString().getBytes(UTF_8)).toString();
+        return request.reply(new HashedService(service, hash));
     }
 
     private Reply checks(Request request) {
