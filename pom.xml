@@ -44,6 +44,8 @@
     <module>packaging</module>
     <module>browser</module>
     <module>hosts</module>
+    <module>clients/apps</module>
+    <module>clients</module>
     <module>fuzz</module>
     <module>examples/embedded</module>
     <module>examples/alertmanager-peer</module>
@@ -237,6 +239,12 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-hosts</artifactId>
+        <version>${project.version}</version>
+        <type>pom</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-clients</artifactId>
         <version>${project.version}</version>
         <type>pom</type>
       </dependency>

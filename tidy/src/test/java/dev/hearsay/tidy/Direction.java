@@ -49,6 +49,7 @@ final class Direction {
         allowed.put("agent", Set.of("core", "wire", "api", "net", "sim", "experiment", "web"));
         allowed.put("browser", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
         allowed.put("hosts", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
+        allowed.put("clients", Set.of("core", "wire", "api", "net", "agent"));
         allowed.put("fuzz", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
         allowed.put("examples/embedded", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/alertmanager-peer", Set.of("core", "wire", "api", "net"));
