@@ -10,11 +10,11 @@ import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Incarnation;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Sampling;
+import dev.hearsay.core.membership.SummedTable;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -46,7 +46,7 @@ public final class Guards {
 
     private final NodeContext node;
     private final Config config;
-    private final MemberTable table;
+    private final SummedTable table;
     private final Membership membership;
 
     /** By number, both ways, oldest first. At most {@link Config#guards} of its own and {@link #MAX_WARDS} of others. */
@@ -56,6 +56,12 @@ public final class Guards {
     private int looks;
     private int failures;
     private long pausedUntil;
+
+    /** Whether the last tick left nothing to close or open, and no stream has come or gone since. */
+    private boolean complete;
+
+    /** {@link SummedTable#gone} at the last tick. */
+    private long goneBefore;
 
     /** Who is at the other end, since when, and whether this node opened the stream. */
     private record Watch(String name, long since, boolean own) {}
@@ -87,14 +93,22 @@ public final class Guards {
     /** Closes what guards nobody any more, and opens what is missing. */
     public void onTick(long now, Outbox out) {
         looks = 0;
-        closeUseless(now, out);
+        if (!complete || goneBefore != table.gone()) {
+            tend(now, out);
+        }
+        out.schedule(config.protocolPeriodNanos(), new Timer.GuardTick());
+    }
+
+    private void tend(long now, Outbox out) {
+        boolean allLive = closeUseless(now, out);
         int missing = config.guards() - own();
+        complete = allLive && missing <= 0;
+        goneBefore = table.gone();
         if (membership.leaving() || missing <= 0) {
             failures = 0;
         } else {
             open(missing, now, out);
         }
-        out.schedule(config.protocolPeriodNanos(), new Timer.GuardTick());
     }
 
     private void open(int missing, long now, Outbox out) {
@@ -148,28 +162,35 @@ public final class Guards {
     public void letGo(Outbox out) {
         streams.keySet().forEach(out::close);
         streams.clear();
+        complete = false;
     }
 
     /**
      * Closes those of whoever has left, failed, or is still unknown a stream timeout after it came; all, once this node has
      * left. The other end takes it for a break, looks, and finds this node alive, or knows that it has left.
+     *
+     * @return whether every stream led to a live member
      */
-    private void closeUseless(long now, Outbox out) {
+    private boolean closeUseless(long now, Outbox out) {
+        boolean allLive = true;
         boolean gone = !membership.self().state().live();
         for (Iterator<Map.Entry<Long, Watch>> all = streams.entrySet().iterator(); all.hasNext(); ) {
             Map.Entry<Long, Watch> each = all.next();
             Watch watch = each.getValue();
             Member member = table.find(watch.name());
             boolean live = member != null && member.state().live();
+            allLive &= live;
             if (gone || (!live && settled(watch, now))) {
                 all.remove();
                 out.close(each.getKey());
             }
         }
+        return allLive;
     }
 
     /** Somebody wants to guard this node, and to be guarded. */
     public void onRequest(long stream, StreamMessage.Guard guard, long now, Outbox out) {
+        complete = false;
         Member known = table.find(guard.node());
         String objection = null;
         if (guard.node().equals(membership.self().name())) {
@@ -205,6 +226,7 @@ public final class Guards {
     public void onFailed(long stream, StreamFailure failure, long now, Outbox out) {
         Watch watch = streams.remove(stream);
         if (watch != null) {
+            complete = false;
             node.counters().count(Counter.GUARDS_FAILED);
             pause(now);
             if (failure == StreamFailure.REFUSED) {
@@ -217,6 +239,7 @@ public final class Guards {
     public void onBroken(long stream, long now, Outbox out) {
         Watch watch = streams.remove(stream);
         if (watch != null) {
+            complete = false;
             node.counters().count(Counter.GUARDS_BROKEN);
             if (watch.own() && !settled(watch, now)) {
                 pause(now);

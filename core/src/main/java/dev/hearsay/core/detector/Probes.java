@@ -3,9 +3,9 @@ package dev.hearsay.core.detector;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
+import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,9 @@ final class Probes {
      */
     static final int MAX_DOUBTS = 32;
 
-    private final Map<Integer, Probe> inFlight = new LinkedHashMap<>();
+    /** Oldest first. There is usually one or none, so a search is cheaper than a map. */
+    private final List<Probe> inFlight = new ArrayList<>();
+
     private final Counters counters;
     private int doubts;
 
@@ -40,18 +42,24 @@ final class Probes {
         } else {
             counters.count(Counter.PROBES);
         }
-        inFlight.put(probe.number(), probe);
+        inFlight.add(probe);
         return true;
     }
 
     /** The probe whose ping had that number; null if it has ended, or was none of ours. */
     @Nullable Probe find(int number) {
-        return inFlight.get(number);
+        for (int i = 0; i < inFlight.size(); i++) {
+            if (inFlight.get(i).number() == number) {
+                return inFlight.get(i);
+            }
+        }
+        return null;
     }
 
     /** Takes the probe with that number out; null if there is none. */
     @Nullable Probe end(int number) {
-        Probe probe = inFlight.remove(number);
+        Probe probe = find(number);
+        inFlight.remove(probe);
         if (probe != null && probe.reason() != Probe.Reason.ROUND) {
             doubts--;
         }
@@ -60,7 +68,7 @@ final class Probes {
 
     /** The oldest probe of a member at that address whose helpers have not been asked yet; null if there is none. */
     @Nullable Probe unaskedAt(Address address) {
-        for (Probe probe : inFlight.values()) {
+        for (Probe probe : inFlight) {
             boolean asks = probe.reason() != Probe.Reason.REMINDER && !probe.helpersAsked();
             if (asks && probe.target().address().equals(address)) {
                 return probe;
@@ -72,7 +80,7 @@ final class Probes {
     /** The names of the members whose turn it was, and who still have time to answer; the caller's own. */
     Set<String> turns() {
         Set<String> names = new HashSet<>();
-        for (Probe probe : inFlight.values()) {
+        for (Probe probe : inFlight) {
             if (probe.reason() == Probe.Reason.ROUND) {
                 names.add(probe.target().name());
             }
@@ -81,7 +89,7 @@ final class Probes {
     }
 
     private boolean doubted(String name) {
-        for (Probe probe : inFlight.values()) {
+        for (Probe probe : inFlight) {
             if (probe.reason() != Probe.Reason.ROUND && probe.target().name().equals(name)) {
                 return true;
             }
