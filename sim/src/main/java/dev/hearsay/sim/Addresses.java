@@ -33,7 +33,8 @@ final class Addresses {
         return machine != null && machine.address().equals(address) ? machine : null;
     }
 
-    private static int index(Address address) {
+    /** The count that the last three bytes of any address stand for; -1 or more. */
+    static int index(Address address) {
         byte[] ip = address.ip();
         int end = ip.length;
         return ((ip[end - 3] & 0xFF) << 16 | (ip[end - 2] & 0xFF) << 8 | (ip[end - 1] & 0xFF)) - 1;

@@ -12,15 +12,37 @@ public final class Agreement {
 
     /**
      * Whether every node that runs knows all others that run as alive, none of them as suspect, and nobody else as live: what
-     * {@link Simulation#awaitAgreement} waits for. Costs a look at each entry of each table, up to the first that is wrong.
+     * {@link Simulation#awaitAgreement} waits for. Costs at most a look at each entry of each table.
      */
     public static boolean holds(Simulation sim) {
-        return sim.nodes().stream().noneMatch(dissents(sim.nodes()));
+        List<SimNode> nodes = sim.nodes();
+        if (!countsAgree(nodes)) {
+            return false;
+        }
+        Names running = running(nodes);
+        return !sim.mayBelieve(member -> wrong(member, running))
+                || nodes.stream().noneMatch(dissents(nodes));
+    }
+
+    /** Whether each running node counts as many live members as run. This settles most polls without reading an entry. */
+    private static boolean countsAgree(List<SimNode> nodes) {
+        int running = 0;
+        int live = 0;
+        for (SimNode node : nodes) {
+            if (runs(node)) {
+                int counted = node.members().live();
+                if (running++ > 0 && counted != live) {
+                    return false;
+                }
+                live = counted;
+            }
+        }
+        return live == running;
     }
 
     /** True of a node that runs and does not see the cluster as it is at this moment. */
     static Predicate<SimNode> dissents(List<SimNode> nodes) {
-        Names running = Names.of(nodes.stream().filter(Agreement::runs).toList());
+        Names running = running(nodes);
         return node -> runs(node) && misses(node.members(), running);
     }
 
@@ -30,12 +52,19 @@ public final class Agreement {
             return true;
         }
         for (int i = 0; i < table.size(); i++) {
-            Member member = table.at(i);
-            if (member.state().live() && (member.state() != MemberState.ALIVE || running.number(member.name()) < 0)) {
+            if (wrong(table.at(i), running)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean wrong(Member member, Names running) {
+        return member.state().live() && (member.state() != MemberState.ALIVE || running.number(member.name()) < 0);
+    }
+
+    private static Names running(List<SimNode> nodes) {
+        return Names.of(nodes.stream().filter(Agreement::runs).toList());
     }
 
     private static boolean runs(SimNode node) {

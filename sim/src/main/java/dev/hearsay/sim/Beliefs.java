@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,15 +17,18 @@ import org.jspecify.annotations.Nullable;
  * never more than the nodes together hold at one moment. Names keep their numbers.
  */
 final class Beliefs {
-    /** In place of the number of a name: more than one member has had the address. */
+    /** In place of the number of a name: more than one member may have the address. */
     static final int SEVERAL = -2;
 
     private static final int FIRST_CAPACITY = 64;
+    private static final int ADDRESS_SLOTS = 1 << 17;
     private static final int NONE = -1;
 
     private final Names names = new Names();
     private final Map<Belief, Integer> byValue = new HashMap<>();
-    private final Map<Address, Integer> residents = new HashMap<>();
+
+    /** By {@link #slot} of an address: its {@link #resident} plus 1. */
+    private final CompactInts residents = new CompactInts();
     // By number of the belief.
     private @Nullable Belief[] beliefs = new Belief[FIRST_CAPACITY];
     private int[] holders = new int[FIRST_CAPACITY];
@@ -56,9 +60,14 @@ final class Beliefs {
         return names.size();
     }
 
-    /** The number of the only member that was ever believed to be at that address; -1 if none was, or {@link #SEVERAL}. */
+    /** The number of the only member that may be believed to be at that address; -1 if there is none, or {@link #SEVERAL}. */
     int resident(Address address) {
-        return residents.getOrDefault(address, NONE);
+        return residents.get(slot(address)) - 1;
+    }
+
+    /** Machines have a slot each. Other addresses may share one, which only makes their search slower. */
+    private static int slot(Address address) {
+        return Addresses.index(address) & (ADDRESS_SLOTS - 1);
     }
 
     /** The {@link SummedTable#hash} of that belief. */
@@ -94,6 +103,24 @@ final class Beliefs {
         }
         holders[last]++;
         return last;
+    }
+
+    /** One table more holds the first belief about each member. In a warm start it has the number of the name. */
+    void holdFirst() {
+        int members = names();
+        for (int belief = 0; belief < members; belief++) {
+            holders[belief]++;
+        }
+    }
+
+    /** Whether any table holds a belief that passes the test. The member's time is 0. */
+    boolean anyMatch(Predicate<Member> test) {
+        for (int belief = 0; belief < made; belief++) {
+            if (holders[belief] > 0 && test.test(member(belief, 0))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** One table less holds that belief. */
@@ -143,7 +170,9 @@ final class Beliefs {
         }
         beliefs[number] = belief;
         hashes[number] = SummedTable.hash(member);
-        residents.merge(member.address(), number(member.name()), (one, other) -> one.equals(other) ? one : SEVERAL);
+        int name = number(member.name());
+        int resident = resident(member.address());
+        residents.set(slot(member.address()), 1 + (resident == NONE || resident == name ? name : SEVERAL));
         byValue.put(belief, number);
         return number;
     }

@@ -28,6 +28,12 @@ final class CheckedTable extends ForwardingMemberTable {
         return live;
     }
 
+    /** The table behind has been filled with that many live members, which were checked in another table. */
+    void filled(int members) {
+        size += members;
+        live += members;
+    }
+
     @Override
     public void put(Member member) {
         Member before = find(member.name());

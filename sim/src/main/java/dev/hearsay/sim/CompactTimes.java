@@ -26,7 +26,7 @@ final class CompactTimes {
         if (all) {
             return moments[number];
         }
-        int at = Arrays.binarySearch(numbers, 0, others, number);
+        int at = find(number);
         return at < 0 ? common : moments[at];
     }
 
@@ -46,12 +46,16 @@ final class CompactTimes {
     }
 
     private void setOther(int number, long moment) {
-        int at = Arrays.binarySearch(numbers, 0, others, number);
+        int at = find(number);
         if (at >= 0) {
             moments[at] = moment;
         } else if (moment != common) {
             insert(-at - 1, number, moment);
         }
+    }
+
+    private int find(int number) {
+        return others == 0 ? -1 : Arrays.binarySearch(numbers, 0, others, number);
     }
 
     private void insert(int at, int number, long moment) {

@@ -33,6 +33,24 @@ final class SharedTable extends ZonedMemberTable {
         this.beliefs = beliefs;
     }
 
+    /**
+     * Fills the empty table with the first belief about each member. These must be live, and still held by another table.
+     *
+     * @param self the member that stands first
+     */
+    void fill(String self, long now) {
+        int members = beliefs.names();
+        own = beliefs.number(self);
+        beliefs.holdFirst();
+        known.set(0, members);
+        // Nothing differs from a warm start. Setting the last entry tells each column its length.
+        since.set(members - 1, now);
+        belief.set(members - 1, 0);
+        place.set(members - 1, 0);
+        order.set(members - 1, 0);
+        filled(members);
+    }
+
     @Override
     public Member at(int index) {
         return member(numberAt(Objects.checkIndex(index, size())));

@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.membership.Member;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -59,6 +60,11 @@ public final class Simulation {
     /** Starts every process, at time 0. */
     void startAll() {
         starter.startAll();
+    }
+
+    /** See {@link Starter#mayBelieve}. */
+    boolean mayBelieve(Predicate<Member> test) {
+        return starter.mayBelieve(test);
     }
 
     /** Observes a run. A listener may read the simulation but must not change it. */

@@ -235,21 +235,14 @@ public final class SimulationBuilder {
      * The state machine of a process that starts on that machine now. Its first incarnation is the time in seconds, as in
      * production, or the next after the last process's if that is later; the first one of all is 1.
      */
-    Node makeNode(SimNode node, long now, MemberTable table, Sizes counted) {
-        long clock = 1 + node.clock().elapsed(now) / 1_000_000_000L;
+    Node makeNode(SimNode node, Config own, MemberTable table, Engine engine) {
+        long clock = 1 + node.clock().elapsed(engine.now()) / 1_000_000_000L;
         long incarnation =
                 forgetful ? clock : Math.max(clock, Incarnation.outbid(node.lastIncarnation, node.lastIncarnation));
         Announced says = announced.apply(node);
         Identity identity = new Identity(node.name(), node.address(), says.meta(), says.versions(), incarnation);
         long seedOfStart = Prng.mix(seed * 31 + node.index()) + node.starts;
         return new Node(
-                identity,
-                configs.apply(node),
-                table,
-                counted,
-                seedOfStart,
-                peers,
-                Admission.ANYBODY,
-                delegates.apply(node));
+                identity, own, table, engine.sizes(), seedOfStart, peers, Admission.ANYBODY, delegates.apply(node));
     }
 }

@@ -1,11 +1,15 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Config;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Claim;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Sets machines up, and starts processes on them. */
@@ -14,6 +18,7 @@ final class Starter {
     private final SimulationBuilder settings;
     private final Beliefs beliefs = new Beliefs();
     private final @Nullable SharedTable[] tables;
+    private boolean roomForAll = true;
 
     Starter(Engine engine, SimulationBuilder settings) {
         this.engine = engine;
@@ -38,13 +43,43 @@ final class Starter {
                 everybody.add(core.self().claim());
             }
         }
-        // Every node reads all claims. Copies lie side by side in memory, the originals each inside its node.
+        // Nodes read all claims. Copies lie side by side in memory, the originals each inside its node.
         List<Claim> known = everybody.stream()
                 .map(c -> new Claim(c.node(), c.incarnation(), c.address(), c.meta(), c.versions(), c.state()))
                 .toList();
+        boolean copied = settings.warm && onlyTablesLearn(everybody);
         for (SimNode node : engine.nodes()) {
-            engine.command(node, "start", (core, now, out) -> core.start(known, now, out));
+            if (copied && node.index() > 0) {
+                startAsCopy(node);
+            } else {
+                engine.command(node, "start", (core, now, out) -> core.start(known, now, out));
+            }
         }
+    }
+
+    /** Whether entering these members only fills shared tables: no timeline sees the joins, and no restart is awaited. */
+    private boolean onlyTablesLearn(List<Claim> everybody) {
+        return settings.tables == null
+                && settings.timeline == null
+                && roomForAll
+                && everybody.stream().allMatch(claim -> settings.peers.restartNanos(claim.meta()) == 0);
+    }
+
+    /** Starts a node with the members that the first node has entered. Entering them at every node takes n² steps. */
+    private void startAsCopy(SimNode node) {
+        engine.command(node, "start", (core, now, out) -> {
+            Objects.requireNonNull(tables[node.index()]).fill(node.name(), now);
+            if (core.members() instanceof CheckedTable checked) {
+                checked.filled(tables.length);
+            }
+            // Any known member makes the start a warm one.
+            core.start(List.of(core.self().claim()), now, out);
+        });
+    }
+
+    /** False if it is certain that no table has an entry that passes the test. */
+    boolean mayBelieve(Predicate<Member> test) {
+        return tables[0] == null || beliefs.anyMatch(test);
     }
 
     /** Starts a process that knows nobody yet. */
@@ -57,7 +92,9 @@ final class Starter {
         MemberTable plain = settings.tables == null ? sharedTable(node) : settings.tables.apply(node);
         Invariants checked = engine.invariants();
         MemberTable table = checked == null ? plain : new CheckedTable(plain, node, checked);
-        Node core = settings.makeNode(node, engine.now(), table, engine.sizes());
+        Config config = settings.configs.apply(node);
+        roomForAll &= config.maxMembers() >= tables.length;
+        Node core = settings.makeNode(node, config, table, engine);
         SimProcess process = new SimProcess(engine, node, core);
         node.begin(process);
         long now = node.localTime(engine.now());

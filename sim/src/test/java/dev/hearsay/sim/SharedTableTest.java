@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Config;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.Claim;
@@ -15,12 +16,17 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SharedTableTest {
     private static Member member(int number, int incarnation, MemberState state, boolean leaving, long since) {
@@ -112,6 +118,45 @@ class SharedTableTest {
         assertEquals(
                 story(Simulation.of(12).seed(3).warm()),
                 story(Simulation.of(12).seed(3).warm().tables(node -> new DenseMemberTable())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 70})
+    void a_warm_start_gives_the_entries_of_production_also_where_a_table_is_too_small(int room) {
+        Config limited = Config.lan().toBuilder().maxMembers(room).build();
+        Supplier<SimulationBuilder> warm =
+                () -> Simulation.of(70).warm().configs(node -> node.index() == 9 ? limited : Config.lan());
+        Simulation shared = warm.get().start();
+        Simulation dense = warm.get().tables(node -> new DenseMemberTable()).start();
+        for (int node = 0; node < 70; node++) {
+            assertEquals(entries(dense.node(node)), entries(shared.node(node)));
+        }
+        assertEquals(room == 70, Agreement.holds(shared));
+    }
+
+    @Test
+    void agreement_is_found_at_the_same_moments_as_with_the_tables_of_production() {
+        List<Boolean> shared = agreements(Simulation.of(12));
+        assertEquals(agreements(Simulation.of(12).tables(node -> new DenseMemberTable())), shared);
+        assertTrue(shared.contains(true) && shared.contains(false));
+    }
+
+    private static List<Boolean> agreements(SimulationBuilder settings) {
+        Simulation sim = settings.seed(3).warm().start().degrade(2, 0.7, 0.7);
+        List<Boolean> seen = new ArrayList<>();
+        for (int step = 0; step < 600; step++) {
+            if (step == 300) {
+                sim.crash(2);
+            }
+            seen.add(Agreement.holds(sim.run(Duration.ofMillis(100))));
+        }
+        return seen;
+    }
+
+    private static List<Member> entries(SimNode node) {
+        return IntStream.range(0, node.members().size())
+                .mapToObj(node.members()::at)
+                .toList();
     }
 
     private static long story(SimulationBuilder settings) {

@@ -1,6 +1,7 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the zones of a {@link MemberTable}, whatever the members are stored in: subclasses only exchange two of them. */
@@ -52,6 +53,11 @@ public abstract class ZonedMemberTable implements MemberTable {
     protected final void entered(MemberState state) {
         ends[ZONES - 1]++;
         moved(size() - 1, MemberState.LEFT, state);
+    }
+
+    /** The table was empty, and that many live members have been stored from index 0: takes them in. */
+    protected final void filled(int live) {
+        Arrays.fill(ends, live);
     }
 
     /** The member at the index has changed its state: moves it to its zone. Returns where it stands now. */

@@ -26,6 +26,7 @@ final class EventWheel {
     private @Nullable Chunk free;
 
     private long[] batch = new long[1024];
+    private int slotsInRing;
     private int next;
     private int end;
     private long tick;
@@ -76,10 +77,11 @@ final class EventWheel {
     private void advance() {
         Slot slot = null;
         long last = beyond.isEmpty() ? Long.MAX_VALUE : beyond.firstKey();
-        for (long at = tick + 1; slot == null && at < Math.min(last, tick + RING); at++) {
+        for (long at = tick + 1; slot == null && slotsInRing > 0 && at < Math.min(last, tick + RING); at++) {
             slot = ring[(int) at & RING - 1];
             if (slot != null) {
                 ring[(int) at & RING - 1] = null;
+                slotsInRing--;
                 tick = at;
             }
         }
@@ -107,6 +109,7 @@ final class EventWheel {
             Slot waited = beyond.isEmpty() ? null : beyond.remove(its);
             slot = waited == null ? new Slot() : waited;
             ring[place] = slot;
+            slotsInRing++;
         }
         return slot;
     }
