@@ -90,7 +90,10 @@ launch() {
         sim)
             # A simulation of many members fills the memory, and nothing waits for its pauses.
             collector=Parallel
-            set -- -XX:MaxRAMPercentage=70 "$@"
+            # With full inlining, compiling takes as long as a run of 1,000 members.
+            set -- -XX:MaxRAMPercentage=70 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50 "$@"
+            # Each input touches another member's memory. Java warns of this option where the kernel has no huge pages.
+            grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled && set -- -XX:+UseTransparentHugePages "$@"
             ;;
         *)
             # What ends at once needs neither the optimizing compiler nor random addresses for its classes. Java 17 takes
