@@ -74,6 +74,9 @@
     <!-- With =false on the command line, one build lists the warnings of all files instead of stopping at the first. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <string.concat>inline</string.concat>
+    <!-- Compiler options for a module's test JVM. With full inlining, compiling takes over a quarter of a simulation test's CPU time. -->
+    <test.jit/>
+    <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50</test.jit.simulations>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -747,7 +750,7 @@
             </properties>
             <!-- One JVM per module, and no test may leave it behind. -->
             <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
-            <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit}</argLine>
           </configuration>
         </plugin>
         <plugin>

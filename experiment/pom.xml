@@ -13,8 +13,8 @@
   <description>Scenario files for the simulator: runs, sweeps, comparisons, reports, and the papers' tables reproduced.</description>
 
   <properties>
-    <!-- Two JVMs: nothing here depends on real time. -->
-    <forkCount>2</forkCount>
+    <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
+    <test.jit>${test.jit.simulations}</test.jit>
   </properties>
 
   <dependencies>

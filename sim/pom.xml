@@ -15,8 +15,8 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <internal.packages>dev.hearsay.sim.coordinate,dev.hearsay.sim.epidemic,dev.hearsay.sim.spread</internal.packages>
-    <!-- Two JVMs: nothing here depends on real time. -->
-    <forkCount>2</forkCount>
+    <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
+    <test.jit>${test.jit.simulations}</test.jit>
     <second.jdk.skip>false</second.jdk.skip>
     <second.jdk.tests>TraceTest,StateTraceTest,CarriedTest,SimulatedClustersTest</second.jdk.tests>
   </properties>

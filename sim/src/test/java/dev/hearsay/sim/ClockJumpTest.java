@@ -287,7 +287,7 @@ class ClockJumpTest {
      */
     @Test
     void whatever_clocks_do_nothing_is_lost_and_nothing_comes_back() {
-        Seeds.each(2 * SEEDS, seed -> {
+        Seeds.each(Seeds.scaled(2 * SEEDS), seed -> {
             Prng random = new Prng(seed * 31);
             int nodes = 3 + random.below(5);
             Simulation sim = cluster(nodes, seed)

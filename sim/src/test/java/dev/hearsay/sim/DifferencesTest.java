@@ -47,11 +47,13 @@ class DifferencesTest {
             sim.cut(sim.nodes(0, 19), sim.nodes(19, 20));
             sim.updateMeta(3, news).run(Duration.ofSeconds(1));
             assertEquals(Bytes.EMPTY, sim.node(19).sees("n3").meta());
-            sim.heal().run(SETTLED);
-            for (SimNode node : sim.nodes()) {
-                assertEquals(news, node.sees("n3").meta(), node::toString);
-            }
-            sim.awaitAgreement(Duration.ZERO);
+            sim.heal()
+                    .runUntil(
+                            () -> sim.nodes().stream()
+                                            .allMatch(node ->
+                                                    node.sees("n3").meta().equals(news))
+                                    && Agreement.holds(sim),
+                            SETTLED);
         });
     }
 

@@ -5,11 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Counters.Counter;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** What heartbeats cost, and how often they come, as a cluster grows. */
 class HeartbeatLoadTest {
     private record Load(double bytes, double packets, double gap) {}
+
+    private static Load ten;
+    private static Load hundred;
+
+    @BeforeAll
+    static void measureSmallClusters() {
+        ten = load(10, 20, 60);
+        hundred = load(100, 20, 30);
+    }
 
     /** Per member and second; and the mean time from heartbeat to heartbeat of one member at another, in seconds. */
     private static Load load(int nodes, int settling, int seconds) {
@@ -33,8 +43,6 @@ class HeartbeatLoadTest {
 
     @Test
     void each_member_sends_as_much_among_five_hundred_as_among_a_hundred() {
-        Load ten = load(10, 20, 60);
-        Load hundred = load(100, 20, 30);
         Load fiveHundred = load(500, 8, 6);
         Supplier<String> said = () -> ten + "\n" + hundred + "\n" + fiveHundred;
         assertTrue(ten.packets <= 3.01 && hundred.packets <= 3.01 && fiveHundred.packets <= 3.01, said);
@@ -46,8 +54,6 @@ class HeartbeatLoadTest {
     /** An interval while a packet has room for all; above, 2 to 3 / rate: in proportion to the cluster. */
     @Test
     void heartbeats_come_each_interval_while_a_packet_has_room_for_all_and_above_later_in_proportion() {
-        Load ten = load(10, 20, 60);
-        Load hundred = load(100, 20, 30);
         Load twoHundred = load(200, 20, 40);
         Load fourHundred = load(400, 40, 30);
         Supplier<String> said = () -> ten + "\n" + hundred + "\n" + twoHundred + "\n" + fourHundred;

@@ -8,9 +8,16 @@ import java.util.stream.LongStream;
 /** Runs a scenario once per seed, on all cores. {@code -Dhearsay.seed=17} runs only that one, {@code -Dhearsay.seeds=50} only so many. */
 final class Seeds {
     /** As many as the project promises for its membership scenarios. */
-    static final int MANY = Integer.getInteger("hearsay.seeds", 200);
+    private static final int PROMISED = 200;
+
+    static final int MANY = Integer.getInteger("hearsay.seeds", PROMISED);
 
     private Seeds() {}
+
+    /** That many seeds by default. {@code -Dhearsay.seeds} changes them in proportion to {@link #MANY}. */
+    static int scaled(int count) {
+        return Math.max(1, count * MANY / PROMISED);
+    }
 
     static void each(int count, LongConsumer scenario) {
         Long only = Long.getLong("hearsay.seed");

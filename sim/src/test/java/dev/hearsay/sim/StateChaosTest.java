@@ -265,7 +265,7 @@ class StateChaosTest {
 
     @Test
     void all_come_to_the_same_and_nothing_is_lost_or_comes_back() {
-        Seeds.each(500, seed -> {
+        Seeds.each(Seeds.scaled(500), seed -> {
             Chaos chaos = new Chaos(seed);
             for (int i = 0; i < STEPS; i++) {
                 chaos.step();

@@ -66,7 +66,7 @@ class UserEventsTest {
     /** Serf's documentation: "user events are delivered ... to every member"; with loss, by push/pull in the end. */
     @Test
     void every_member_hears_each_event_exactly_once_in_spite_of_loss() {
-        Seeds.each(40, seed -> {
+        Seeds.each(Seeds.scaled(40), seed -> {
             Simulation sim = Simulation.of(50).seed(seed).warm().start();
             sim.loss(0.2);
             Told told = new Told(sim);

@@ -10,8 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class FuzzerTest {
     private static Plan plan(long seed, long runs, int threads, boolean keepGoing) {
@@ -41,13 +39,16 @@ class FuzzerTest {
         assertTrue(result.state().inputs() > 100_000, result.toString());
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, 2, 7})
-    void the_first_finding_is_the_same_with_any_number_of_threads(int threads) throws InterruptedException {
+    @Test
+    void the_first_finding_is_the_same_with_any_number_of_threads() throws InterruptedException {
         for (long seed = 0; seed < 20; seed++) {
             List<Finding> one = run(BY_SIZE, plan(seed, 1_000, 1, false)).findings();
             assertEquals(1, one.size());
-            assertEquals(one, run(BY_SIZE, plan(seed, 1_000, threads, false)).findings(), "seed " + seed);
+            for (int threads : List.of(1, 2, 7)) {
+                List<Finding> again =
+                        run(BY_SIZE, plan(seed, 1_000, threads, false)).findings();
+                assertEquals(one, again, "seed " + seed + ", " + threads + " threads");
+            }
         }
     }
 

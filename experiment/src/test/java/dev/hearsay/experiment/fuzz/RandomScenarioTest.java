@@ -9,6 +9,8 @@ import dev.hearsay.experiment.scenario.Members;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -41,21 +43,21 @@ class RandomScenarioTest {
 
     @Test
     void there_is_every_kind_of_fault_and_of_beginning() {
-        TreeSet<String> kinds = new TreeSet<>();
-        for (int i = 0; i < MANY; i++) {
-            Scenario scenario = scenario(i, 50);
-            scenario.faults()
-                    .forEach(fault -> kinds.add(fault.action().getClass().getSimpleName()));
-            kinds.add(scenario.members().start().name());
-            kinds.add(scenario.config().heartbeats().selected() ? "heartbeats" : "probes");
-        }
+        TreeSet<String> missing = new TreeSet<>(List.of("heartbeats", "probes"));
         for (Class<?> kind : Fault.Action.class.getPermittedSubclasses()) {
-            assertTrue(kinds.contains(kind.getSimpleName()), kind + " is missing in " + kinds);
+            missing.add(kind.getSimpleName());
         }
         for (Members.Start start : Members.Start.values()) {
-            assertTrue(kinds.contains(start.name()), kinds.toString());
+            missing.add(start.name());
         }
-        assertTrue(kinds.contains("heartbeats"), kinds.toString());
+        for (int i = 0; i < MANY && !missing.isEmpty(); i++) {
+            Scenario scenario = scenario(i, 50);
+            scenario.faults()
+                    .forEach(fault -> missing.remove(fault.action().getClass().getSimpleName()));
+            missing.remove(scenario.members().start().name());
+            missing.remove(scenario.config().heartbeats().selected() ? "heartbeats" : "probes");
+        }
+        assertEquals(Set.of(), missing);
     }
 
     @Test
