@@ -37,6 +37,7 @@
     <module>api</module>
     <module>net</module>
     <module>sim</module>
+    <module>cache</module>
     <module>experiment</module>
     <module>sim-spark</module>
     <module>web</module>
@@ -88,6 +89,7 @@
     <async-profiler.version>4.6</async-profiler.version>
     <awaitility.version>4.4.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
+    <caffeine.version>3.2.4</caffeine.version>
     <commonmark.version>0.27.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <d3.version>6.6.0</d3.version>
@@ -120,6 +122,8 @@
     <spark.version>4.0.1</spark.version>
     <!-- What that release of Spark has. -->
     <spark.netty.version>4.1.118.Final</spark.netty.version>
+    <spring-boot.version>3.5.16</spring-boot.version>
+    <spring-boot.newer.version>4.2.0</spring-boot.newer.version>
     <teavm.version>0.15.0</teavm.version>
 
     <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
@@ -205,6 +209,11 @@
         <artifactId>hearsay</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-cache</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>

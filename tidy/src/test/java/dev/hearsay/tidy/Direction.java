@@ -43,6 +43,7 @@ final class Direction {
         allowed.put("api", Set.of("core", "wire"));
         allowed.put("net", Set.of("core", "wire", "api"));
         allowed.put("sim", Set.of("core", "wire", "api"));
+        allowed.put("cache", Set.of("core", "wire", "api", "net", "sim"));
         allowed.put("experiment", Set.of("core", "wire", "api", "sim"));
         allowed.put("sim-spark", Set.of("core", "wire", "api", "sim", "experiment"));
         allowed.put("web", Set.of("core", "wire", "api", "sim"));
@@ -61,7 +62,17 @@ final class Direction {
         allowed.put("examples/beside-grpc", Set.of("core", "wire", "api", "net"));
         allowed.put(
                 "bench",
-                Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent", "examples/embedded"));
+                Set.of(
+                        "core",
+                        "wire",
+                        "api",
+                        "net",
+                        "sim",
+                        "experiment",
+                        "web",
+                        "agent",
+                        "cache",
+                        "examples/embedded"));
         allowed.put(
                 "tidy",
                 Set.of(
@@ -70,6 +81,7 @@ final class Direction {
                         "api",
                         "net",
                         "sim",
+                        "cache",
                         "experiment",
                         "sim-spark",
                         "web",

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** Nothing is missing in what is published, and nothing in it leads back to this repository. */
 class ReleaseTest {
     /** Named here, so that one that falls off the list is missed. */
-    private static final List<String> ARTIFACTS =
-            List.of("hearsay-bom", "hearsay-core", "hearsay-wire", "hearsay-api", "hearsay", "hearsay-sim");
+    private static final List<String> ARTIFACTS = List.of(
+            "hearsay-bom", "hearsay-core", "hearsay-wire", "hearsay-api", "hearsay", "hearsay-cache", "hearsay-sim");
 
     /** What Maven Central asks of each, and readers of its page look for. */
     private static final List<String> ELEMENTS =

@@ -1,0 +1,163 @@
+package dev.hearsay.cache;
+
+import static java.util.Objects.requireNonNull;
+
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A local cache whose invalidations reach the caches with its name on all instances. Values never leave this JVM.
+ * Change the source of a value first, then invalidate it. {@link ClusterCaches} states the guarantee.
+ *
+ * <p>Thread-safe. No method waits for the network. Keys must not change. Loads and writes throw
+ * {@link IllegalArgumentException} for a key of an {@linkplain ClusterCaches.Builder#keyType unsupported type}. Writes
+ * throw {@link IllegalStateException} when the caches are closed or the node has left.
+ *
+ * @param <K> the keys
+ * @param <V> the values
+ */
+public final class ClusterCache<K, V> {
+    private final Entries<K, V> entries;
+    private final KeyDigest digest;
+    private final Freshness freshness;
+    private final Publisher publisher;
+
+    ClusterCache(Entries<K, V> entries, KeyDigest digest, Freshness freshness, Publisher publisher) {
+        this.entries = entries;
+        this.digest = digest;
+        this.freshness = freshness;
+        this.publisher = publisher;
+    }
+
+    /** Returns the cached value, or null if there is none or it is still loading. */
+    public @Nullable V getIfPresent(K key) {
+        Entries.Entry<V> entry = find(key);
+        return entry != null && entry.value.isDone() && !entry.value.isCompletedExceptionally()
+                ? entry.value.join()
+                : null;
+    }
+
+    /**
+     * Returns the cached value, or loads it on this thread. Concurrent callers share one load and its exception. Null
+     * is returned but not cached. A load does not affect other instances.
+     *
+     * @throws IllegalStateException if the loader asks for the key that it loads
+     */
+    public @Nullable V get(K key, Function<? super K, ? extends @Nullable V> loader) {
+        requireNonNull(loader, "loader is null");
+        Entries.Entry<V> entry = find(key);
+        if (entry == null) {
+            entry = load(key, same -> CompletableFuture.completedFuture(loader.apply(same)));
+        }
+        if (entry.loader == Thread.currentThread()) {
+            throw new IllegalStateException("a loader has asked for the key that it loads");
+        }
+        try {
+            return entry.value.join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+
+    /** Like {@link #get}, but does not wait for the load. Cancelling the result does not cancel the load. */
+    public CompletableFuture<V> getAsync(K key, Function<? super K, ? extends CompletionStage<V>> loader) {
+        requireNonNull(loader, "loader is null");
+        Entries.Entry<V> entry = find(key);
+        return (entry == null ? load(key, loader) : entry).value.copy();
+    }
+
+    /**
+     * Begins a load that the caller runs itself, such as a bulk load. Call it before reading the source.
+     *
+     * @return caches the value that any thread passes to it, unless the key was invalidated or filled in between. It
+     *     need not be called
+     */
+    public Consumer<V> beginLoad(K key) {
+        Entries.Entry<V> entry = newEntry(key);
+        return value -> {
+            entry.value.complete(requireNonNull(value, "value is null"));
+            if (usable()) {
+                entries.offer(key, entry);
+            }
+        };
+    }
+
+    /**
+     * Caches a changed value here, and invalidates the key on the other instances. The value counts as current at this
+     * call. Use {@link #invalidate} if another writer may have changed the source again.
+     */
+    public void put(K key, V value) {
+        requireNonNull(value, "value is null");
+        invalidate(key);
+        beginLoad(key).accept(value);
+    }
+
+    /** Removes a key here at once, and on the other instances soon. */
+    public void invalidate(K key) {
+        invalidateDigest(digest.of(key));
+    }
+
+    /** Removes all keys here at once, and on the other instances soon. */
+    public void invalidateAll() {
+        invalidateDigest(Invalidation.ALL_KEYS);
+    }
+
+    /** Returns the approximate number of entries on this instance. */
+    public long estimatedSize() {
+        return entries.estimatedSize();
+    }
+
+    /** Returns Caffeine's hits, misses and evictions, if the spec has {@code recordStats}. Loads are not timed. */
+    public CacheStats stats() {
+        return entries.stats();
+    }
+
+    private void invalidateDigest(long key) {
+        entries.invalidate(key);
+        publisher.add(new Invalidation(entries.nameDigest(), key));
+    }
+
+    private boolean usable() {
+        return publisher.active() && freshness.check();
+    }
+
+    private Entries.@Nullable Entry<V> find(K key) {
+        requireNonNull(key, "key is null");
+        return usable() ? entries.find(key) : null;
+    }
+
+    private Entries.Entry<V> newEntry(K key) {
+        return new Entries.Entry<>(entries.lease(key, digest.of(key)));
+    }
+
+    private Entries.Entry<V> load(K key, Function<? super K, ? extends CompletionStage<V>> loader) {
+        Entries.Entry<V> entry = newEntry(key);
+        Entries.Entry<V> shared = usable() ? entries.offer(key, entry) : entry;
+        if (shared != entry) {
+            return shared;
+        }
+        entry.loader = Thread.currentThread();
+        // thenCompose turns whatever the loader throws into a failure.
+        CompletableFuture<V> loading = CompletableFuture.completedFuture(key).thenCompose(loader);
+        entry.loader = null;
+        var unused = loading.whenComplete((value, failure) -> {
+            if (value == null) {
+                entries.remove(key, entry);
+            }
+            if (failure == null) {
+                entry.value.complete(value);
+            } else {
+                entry.value.completeExceptionally(failure);
+            }
+        });
+        return entry;
+    }
+}

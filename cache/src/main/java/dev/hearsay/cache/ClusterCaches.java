@@ -1,0 +1,262 @@
+package dev.hearsay.cache;
+
+import static java.util.Objects.requireNonNull;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import com.github.benmanes.caffeine.cache.Ticker;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.api.StateType;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The caches of one instance in a group of instances that invalidate each other. Thread-safe.
+ *
+ * <p>After an invalidation has returned, a read on the same instance never returns a value whose load began before it.
+ * The same holds on another instance for reads that begin {@link Builder#maxStaleness} later, plus the transit time of
+ * the fastest recent heartbeat. This covers every sender that the reader has heard and has not
+ * {@linkplain Builder#giveUpAfter given up}, until the sender begins to leave.
+ */
+public final class ClusterCaches implements AutoCloseable {
+    /** The open groups of each node. Two instances of one would overwrite each other's heartbeats. */
+    private static final Cache<Cluster, Set<String>> OPEN =
+            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+
+    private final Map<String, ClusterCache<?, ?>> caches = new ConcurrentHashMap<>();
+    private final LocalCaches local = new LocalCaches();
+    private final Deque<Runnable> onClose = new ArrayDeque<>();
+    private final Group group;
+    private final CaffeineSpec defaultSpec;
+    private final Map<String, CaffeineSpec> specs;
+    private final KeyDigest digest;
+    private final ScheduledExecutorService scheduler;
+    private final Freshness freshness;
+    private final Publisher publisher;
+
+    private ClusterCaches(Builder builder) {
+        group = new Group(
+                builder.cluster,
+                builder.group,
+                builder.maxStaleness.toNanos(),
+                builder.giveUpAfter.toNanos(),
+                builder.ticker);
+        defaultSpec = builder.defaultSpec;
+        specs = new LinkedHashMap<>(builder.specs);
+        digest = new KeyDigest(builder.identities);
+        scheduler = builder.scheduler == null ? ownScheduler() : builder.scheduler;
+        freshness = new Freshness(group, local);
+        publisher = new Publisher(group, scheduler);
+    }
+
+    /** Returns a builder for caches on this node, which must take part in shared state. */
+    public static Builder builder(Cluster cluster) {
+        return new Builder(requireNonNull(cluster, "cluster is null"));
+    }
+
+    private ScheduledExecutorService ownScheduler() {
+        ScheduledExecutorService own = Executors.newSingleThreadScheduledExecutor(task -> {
+            Thread thread = new Thread(task, "hearsay-cache");
+            thread.setDaemon(true);
+            return thread;
+        });
+        onClose.push(own::shutdown);
+        return own;
+    }
+
+    private synchronized void start() {
+        Cluster cluster = group.cluster();
+        Set<String> open = requireNonNull(OPEN.get(cluster, node -> ConcurrentHashMap.newKeySet()));
+        if (!open.add(group.name())) {
+            throw new IllegalStateException(
+                    "cache group " + group.name() + " is open on this node already: share it, or choose another group");
+        }
+        onClose.push(() -> open.remove(group.name()));
+        onClose.push(cluster.state().watch(this::onChange)::close);
+        onClose.push(cluster.listen(this::onMember)::close);
+        onClose.push(local::clear);
+        onClose.push(publisher::close);
+        specs.keySet().forEach(this::cache);
+        tick();
+        Future<?> ticks = scheduler.scheduleWithFixedDelay(
+                this::tick, group.heartbeatNanos(), group.heartbeatNanos(), TimeUnit.NANOSECONDS);
+        onClose.push(() -> ticks.cancel(false));
+        var unused = cluster.closed().whenComplete((done, failure) -> close());
+    }
+
+    private void tick() {
+        publisher.failed(freshness.failed());
+        publisher.publish();
+        freshness.refreshAll();
+    }
+
+    private void onChange(StateChange change) {
+        if (change.type() == StateType.FACT
+                && group.factKey().equals(change.key().text())) {
+            freshness.refresh(change.collection());
+        }
+    }
+
+    /** A leaving node says so while the others still listen, which saves them from clearing. */
+    private void onMember(MemberEvent event) {
+        if (event.member().name().equals(group.cluster().self().name())) {
+            publisher.publish();
+        }
+    }
+
+    /** Returns the cache with this name, and creates it on first use. All callers must agree on its types. */
+    @SuppressWarnings("unchecked") // The name stands for the types.
+    public <K, V> ClusterCache<K, V> cache(String name) {
+        return (ClusterCache<K, V>) caches.computeIfAbsent(requireNonNull(name, "name is null"), this::create);
+    }
+
+    private ClusterCache<?, ?> create(String name) {
+        Caffeine<Object, Object> policy = Caffeine.from(specs.getOrDefault(name, defaultSpec))
+                .ticker(group.ticker())
+                .executor(Runnable::run);
+        Entries<Object, Object> entries = new Entries<>((int) digest.of(name), policy);
+        local.add(entries);
+        return new ClusterCache<>(entries, digest, freshness, publisher);
+    }
+
+    /** Returns the sorted names of the caches that are configured or have been used here. Immutable. */
+    public List<String> names() {
+        return caches.keySet().stream().sorted().toList();
+    }
+
+    /** Returns the sorted names of the members whose silence makes this instance clear or bypass its caches. */
+    public List<String> silentMembers() {
+        return freshness.silent();
+    }
+
+    /** Leaves the group and empties the caches. Later reads miss. The node stays open, and closing it has this effect too. */
+    @Override
+    public synchronized void close() {
+        while (!onClose.isEmpty()) {
+            onClose.pop().run();
+        }
+    }
+
+    /** The settings. Not thread-safe. A wrong value throws {@link IllegalArgumentException} at the call. */
+    public static final class Builder {
+        private static final int MAX_GROUP_BYTES = 128;
+        private static final Duration SHORTEST = Duration.ofMillis(100);
+        private static final Duration LONGEST = Duration.ofDays(365);
+
+        private final Cluster cluster;
+        private final Map<String, CaffeineSpec> specs = new LinkedHashMap<>();
+        private final Map<Class<?>, Function<Object, ?>> identities = new LinkedHashMap<>();
+        private String group = "default";
+        private CaffeineSpec defaultSpec = CacheSpec.parse("maximumSize=10000");
+        private Duration maxStaleness = Duration.ofSeconds(5);
+        private Duration giveUpAfter = Duration.ofMinutes(1);
+        private @Nullable ScheduledExecutorService scheduler;
+        private Ticker ticker = Ticker.systemTicker();
+
+        private Builder(Cluster cluster) {
+            this.cluster = cluster;
+        }
+
+        /** Names the instances that invalidate each other: 1 to 128 bytes, {@code default} by default. */
+        public Builder group(String name) {
+            if (requireNonNull(name, "name is null").isBlank()
+                    || name.getBytes(StandardCharsets.UTF_8).length > MAX_GROUP_BYTES) {
+                throw new IllegalArgumentException(
+                        "group is \"" + name + "\": must be a name of 1 to " + MAX_GROUP_BYTES + " bytes");
+            }
+            group = name;
+            return this;
+        }
+
+        /**
+         * Sets the {@link CaffeineSpec} of caches without their own: {@code maximumSize=10000} by default. Weak
+         * references, weights and refreshing are not supported.
+         */
+        public Builder spec(String spec) {
+            defaultSpec = CacheSpec.parse(spec);
+            return this;
+        }
+
+        /** Sets the spec of one cache, in place of the {@linkplain #spec(String) default}. */
+        public Builder spec(String cache, String spec) {
+            specs.put(requireNonNull(cache, "cache is null"), CacheSpec.parse(spec));
+            return this;
+        }
+
+        /**
+         * Bounds how long a value outlives a missed invalidation: 100 ms to 365 days, 5 s by default. An instance sends
+         * five heartbeats in this time, so use the same value in the whole group.
+         */
+        public Builder maxStaleness(Duration bound) {
+            maxStaleness = inRange("maxStaleness", bound);
+            return this;
+        }
+
+        /**
+         * Sets after what silence a failed member counts as dead, not as cut off: 100 ms to 365 days, 1 min by default.
+         * Caching is degraded until then. Afterwards the member's invalidations apply only when it is heard again.
+         */
+        public Builder giveUpAfter(Duration silence) {
+            giveUpAfter = inRange("giveUpAfter", silence);
+            return this;
+        }
+
+        /**
+         * Admits a type in keys. Strings, boxed primitives, big numbers, enums, UUIDs, locales, currencies, dates and
+         * times need no call, nor do records, lists, sets, maps and optionals of them.
+         *
+         * @param identity returns a supported value, which must be equal for equal keys on all instances
+         */
+        public <T> Builder keyType(Class<T> type, Function<? super T, ?> identity) {
+            requireNonNull(identity, "identity is null");
+            identities.put(requireNonNull(type, "type is null"), key -> identity.apply(type.cast(key)));
+            return this;
+        }
+
+        /** Replaces the daemon thread and {@link System#nanoTime}, as in a simulation. The caller owns the scheduler. */
+        public Builder scheduler(ScheduledExecutorService scheduler, Ticker ticker) {
+            this.scheduler = requireNonNull(scheduler, "scheduler is null");
+            this.ticker = requireNonNull(ticker, "ticker is null");
+            return this;
+        }
+
+        /**
+         * Joins the group, without waiting for the network.
+         *
+         * @throws IllegalStateException on bare memberlist, or if the group is open on this node already
+         */
+        public ClusterCaches start() {
+            ClusterCaches caches = new ClusterCaches(this);
+            try {
+                caches.start();
+            } catch (RuntimeException e) {
+                caches.close();
+                throw e;
+            }
+            return caches;
+        }
+
+        private static Duration inRange(String name, Duration value) {
+            if (requireNonNull(value, name + " is null").compareTo(SHORTEST) < 0 || value.compareTo(LONGEST) > 0) {
+                throw new IllegalArgumentException(name + " is " + value + ": must be 100ms to 365d");
+            }
+            return value;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+package dev.hearsay.cache;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The local content of one cache. Thread-safe.
+ *
+ * <p>A load takes a {@link Lease} before it reads the source, and an invalidation revokes it. A value counts only while
+ * its lease holds. So a load that races an invalidation leaves nothing behind, and no invalidation waits for a load.
+ */
+final class Entries<K, V> {
+    /** The right to cache values for the keys with one digest. */
+    static final class Lease {
+        private final Object key;
+        private final long generation;
+        private volatile boolean revoked;
+
+        private Lease(Object key, long generation) {
+            this.key = key;
+            this.generation = generation;
+        }
+    }
+
+    /** A value, or a load in progress. */
+    static final class Entry<V> {
+        final CompletableFuture<V> value = new CompletableFuture<>();
+        /** The thread that is inside the loader. */
+        volatile @Nullable Thread loader;
+
+        private final Lease lease;
+
+        Entry(Lease lease) {
+            this.lease = lease;
+        }
+    }
+
+    private final int nameDigest;
+    private final Cache<Object, Entry<V>> values;
+    /** Weak: a lease lives as long as an entry or a load holds it. */
+    private final Cache<Long, Lease> leases =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+    private final AtomicLong generation = new AtomicLong();
+
+    Entries(int nameDigest, Caffeine<Object, Object> policy) {
+        this.nameDigest = nameDigest;
+        this.values = policy.build();
+    }
+
+    int nameDigest() {
+        return nameDigest;
+    }
+
+    Lease lease(K key, long digest) {
+        return leases.asMap()
+                .compute(
+                        digest,
+                        (same, known) -> known != null && holds(known) ? known : new Lease(key, generation.get()));
+    }
+
+    private boolean holds(Lease lease) {
+        return !lease.revoked && lease.generation == generation.get();
+    }
+
+    @Nullable Entry<V> find(K key) {
+        Entry<V> entry = values.getIfPresent(key);
+        return entry != null && holds(entry.lease) ? entry : null;
+    }
+
+    /** Stores the entry unless the key has a valid one, and returns the one to use. */
+    Entry<V> offer(K key, Entry<V> entry) {
+        Entry<V> stored = values.asMap().merge(key, entry, (known, offered) -> holds(known.lease) ? known : offered);
+        if (!holds(entry.lease)) {
+            remove(key, entry);
+        }
+        return stored;
+    }
+
+    void remove(K key, Entry<V> entry) {
+        values.asMap().remove(key, entry);
+    }
+
+    void invalidate(long digest) {
+        if (digest == Invalidation.ALL_KEYS) {
+            generation.incrementAndGet();
+            values.invalidateAll();
+            return;
+        }
+        // The lease stays in the map: a concurrent invalidation must not return before it is revoked.
+        Lease lease = leases.getIfPresent(digest);
+        if (lease != null) {
+            lease.revoked = true;
+            values.invalidate(lease.key);
+        }
+    }
+
+    long estimatedSize() {
+        return values.estimatedSize();
+    }
+
+    CacheStats stats() {
+        return values.stats();
+    }
+}

@@ -1,0 +1,171 @@
+package dev.hearsay.cache;
+
+import dev.hearsay.api.ClusterMember;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the staleness bound: within it, either every peer has confirmed its invalidations or the caches were cleared.
+ * Readers check the deadline themselves, so the bound holds when timers and listeners are late. Thread-safe.
+ */
+final class Freshness {
+    private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
+
+    /** What holds until the deadline, if no heartbeat arrives. */
+    private record Verdict(long deadline, boolean bypass, List<String> silent) {}
+
+    private final Group group;
+    private final LocalCaches caches;
+    private final Map<String, Peer> peers = new TreeMap<>();
+    private long clearedNanos;
+    private volatile Verdict verdict;
+
+    Freshness(Group group, LocalCaches caches) {
+        this.group = group;
+        this.caches = caches;
+        this.clearedNanos = group.ticker().read();
+        this.verdict = new Verdict(clearedNanos, false, List.of());
+    }
+
+    /** Clears the caches if the bound requires it, and returns whether they may be used. */
+    boolean check() {
+        return !current().bypass();
+    }
+
+    List<String> silent() {
+        return current().silent();
+    }
+
+    /** Returns the value for {@link Heartbeat#failed}. */
+    synchronized List<Integer> failed() {
+        return peers.entrySet().stream()
+                .filter(each ->
+                        each.getValue().awaited() && !status(each.getKey()).live())
+                .limit(Heartbeat.MAX_FAILED)
+                .map(each -> each.getKey().hashCode())
+                .toList();
+    }
+
+    private Verdict current() {
+        Verdict known = verdict;
+        return expired(known) ? renew() : known;
+    }
+
+    private boolean expired(Verdict known) {
+        return group.ticker().read() - known.deadline() >= 0;
+    }
+
+    private synchronized Verdict renew() {
+        if (expired(verdict)) {
+            refreshAll();
+        }
+        return verdict;
+    }
+
+    /** Reads all heartbeats, also those that the watcher has missed. */
+    synchronized void refreshAll() {
+        Set<String> names = new LinkedHashSet<>(peers.keySet());
+        group.cluster().members().forEach(member -> names.add(member.name()));
+        names.forEach(this::read);
+        judge();
+    }
+
+    synchronized void refresh(String member) {
+        read(member);
+        judge();
+    }
+
+    private void read(String member) {
+        if (member.equals(group.cluster().self().name())) {
+            return;
+        }
+        byte[] fact = group.cluster().state().snapshot().facts(member).get(group.factKey());
+        long now = group.ticker().read();
+        ClusterMember.Status status = status(member);
+        Peer peer = fact == null
+                ? peers.get(member)
+                : peers.computeIfAbsent(member, name -> new Peer(group, now, status.live()));
+        if (peer == null) {
+            return;
+        }
+        // An unreadable heartbeat counts as silence.
+        Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
+        if (heartbeat != null) {
+            peer.receive(heartbeat, now, caches);
+        }
+        boolean restarted = status.live() && fact == null;
+        boolean overdue = !status.live() && now - peer.confirmedNanos() >= group.giveUpNanos();
+        if (restarted || overdue || status == ClusterMember.Status.LEFT) {
+            peer.giveUp(caches);
+            if (fact == null) {
+                peers.remove(member);
+            }
+        }
+    }
+
+    private ClusterMember.Status status(String member) {
+        return group.cluster().member(member).map(ClusterMember::status).orElse(ClusterMember.Status.FAILED);
+    }
+
+    private void judge() {
+        long now = group.ticker().read();
+        long oldest = 0;
+        int connected = 1;
+        int cutOff = 0;
+        String self = group.cluster().self().name();
+        List<String> silent = new ArrayList<>();
+        for (Map.Entry<String, Peer> each : peers.entrySet()) {
+            if (!each.getValue().awaited()) {
+                continue;
+            }
+            long age = now - each.getValue().confirmedNanos();
+            if (age < group.stalenessNanos()) {
+                // After a partition, this node can fetch heartbeats long before the others gossip to it again.
+                if (each.getValue().considersFailed(self)) {
+                    cutOff++;
+                } else {
+                    connected++;
+                }
+                oldest = Math.max(oldest, age);
+            } else {
+                silent.add(each.getKey());
+            }
+        }
+        boolean bypass = connected < cutOff + silent.size();
+        if (!silent.isEmpty()) {
+            if (now - clearedNanos >= group.stalenessNanos() || (bypass && !verdict.bypass())) {
+                caches.clear();
+                clearedNanos = now;
+            }
+            oldest = Math.max(oldest, now - clearedNanos);
+        }
+        Verdict previous = verdict;
+        verdict = new Verdict(now - oldest + group.stalenessNanos(), bypass, List.copyOf(silent));
+        log(previous, verdict);
+    }
+
+    private void log(Verdict previous, Verdict next) {
+        if (previous.bypass() == next.bypass()
+                && previous.silent().isEmpty() == next.silent().isEmpty()) {
+            return;
+        }
+        if (next.bypass()) {
+            LOG.warn("This instance is cut off from most of cache group {}: caches are bypassed", group.name());
+        } else if (next.silent().isEmpty()) {
+            LOG.info("Cache group {} caches normally again", group.name());
+        } else {
+            LOG.warn(
+                    "Cache group {} has no readable heartbeat of {}: caches are cleared every {} ms",
+                    group.name(),
+                    next.silent(),
+                    TimeUnit.NANOSECONDS.toMillis(group.stalenessNanos()));
+        }
+    }
+}

@@ -1,0 +1,87 @@
+package dev.hearsay.cache;
+
+import org.jspecify.annotations.Nullable;
+
+/** What this instance knows of another one in its group. Not thread-safe. */
+final class Peer {
+    /** Two monotonic clocks may drift apart by one part in this many. */
+    private static final int DRIFT = 1000;
+
+    private final Group group;
+    private @Nullable Heartbeat last;
+    private long confirmedNanos;
+    private boolean awaited;
+    /** Since when all heartbeats have arrived late. */
+    private @Nullable Long lateSince;
+
+    Peer(Group group, long now, boolean awaited) {
+        this.group = group;
+        this.confirmedNanos = now;
+        this.awaited = awaited;
+    }
+
+    /** Returns the local time up to which all of the peer's invalidations have been applied. */
+    long confirmedNanos() {
+        return confirmedNanos;
+    }
+
+    /** Returns whether the peer's silence may hide invalidations. */
+    boolean awaited() {
+        return awaited;
+    }
+
+    boolean considersFailed(String member) {
+        return last != null && last.failed().contains(member.hashCode());
+    }
+
+    /** Stops waiting for the peer until its next heartbeat. What it did last is unknown. */
+    void giveUp(LocalCaches caches) {
+        if (awaited) {
+            awaited = false;
+            caches.clear();
+        }
+    }
+
+    /** Applies what is new in a heartbeat. */
+    void receive(Heartbeat next, long now, LocalCaches caches) {
+        Heartbeat previous = last;
+        if (next.equals(previous)) {
+            return;
+        }
+        long applied = 0;
+        if (previous != null && previous.session() == next.session()) {
+            applied = previous.sequence();
+            // Time advances by the sender's clock, so a heartbeat that has waited in a queue does not look fresh.
+            long elapsed = next.sentNanos() - previous.sentNanos();
+            confirmedNanos += Math.min(now - confirmedNanos, elapsed + elapsed / DRIFT);
+        } else {
+            if (previous != null) {
+                // The end of the earlier session, or a whole session in between, may be missing.
+                caches.clear();
+            }
+            confirmedNanos = now;
+        }
+        resynchronize(now, caches);
+        if (applied < next.forgotten()) {
+            caches.clear();
+        } else {
+            next.after(applied).forEach(caches::apply);
+        }
+        // A first heartbeat may be what a dead member has left behind.
+        awaited = !next.retired() && (awaited || previous != null);
+        last = next;
+    }
+
+    /** A lasting delay means that the peer's clock has stood still, as in a suspended machine. */
+    private void resynchronize(long now, LocalCaches caches) {
+        if (now - confirmedNanos < group.stalenessNanos() / 2) {
+            lateSince = null;
+        } else if (lateSince == null) {
+            lateSince = now;
+        } else if (now - lateSince >= group.giveUpNanos()) {
+            caches.clear();
+            confirmedNanos = now;
+            lateSince = null;
+        }
+    }
+}

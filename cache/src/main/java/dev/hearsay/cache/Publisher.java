@@ -1,0 +1,98 @@
+package dev.hearsay.cache;
+
+import dev.hearsay.api.ClockAhead;
+import dev.hearsay.api.ClusterMember;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes this instance's {@link Heartbeat} as a fact. Unlike user events, facts are repaired within seconds, replace
+ * each other in a burst, and do not reach the handlers of Serf agents. Thread-safe.
+ */
+final class Publisher {
+    private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
+
+    /** Invalidations that follow a heartbeat within this time share the next one. */
+    private static final long BATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private final Group group;
+    private final ScheduledExecutorService scheduler;
+    private final InvalidationLog log;
+    private List<Integer> failed = List.of();
+    private long sentNanos;
+    private boolean scheduled;
+    private boolean closed;
+    private volatile boolean retired;
+    private volatile boolean refused;
+
+    Publisher(Group group, ScheduledExecutorService scheduler) {
+        this.group = group;
+        this.scheduler = scheduler;
+        this.log = new InvalidationLog(group.stalenessNanos());
+    }
+
+    /** Returns whether this instance takes part in the group. */
+    boolean active() {
+        return !retired && !refused;
+    }
+
+    synchronized void add(Invalidation invalidation) {
+        if (closed || group.cluster().self().status() == ClusterMember.Status.LEFT) {
+            throw new IllegalStateException(
+                    "cannot invalidate: this instance has left the cache group " + group.name());
+        }
+        long now = group.ticker().read();
+        log.add(invalidation, now);
+        if (now - sentNanos >= BATCH_NANOS) {
+            publish();
+        } else if (!scheduled) {
+            var unused = scheduler.schedule(this::publish, sentNanos + BATCH_NANOS - now, TimeUnit.NANOSECONDS);
+            scheduled = true;
+        }
+    }
+
+    /** Sets {@link Heartbeat#failed} for the following heartbeats. */
+    synchronized void failed(List<Integer> instances) {
+        failed = instances;
+    }
+
+    synchronized void publish() {
+        if (!closed) {
+            ClusterMember.Status status = group.cluster().self().status();
+            retired = status == ClusterMember.Status.LEAVING || status == ClusterMember.Status.LEFT;
+            write();
+        }
+    }
+
+    synchronized void close() {
+        closed = true;
+        retired = true;
+        write();
+    }
+
+    private void write() {
+        scheduled = false;
+        sentNanos = group.ticker().read();
+        byte[] heartbeat = log.heartbeat(sentNanos, retired, failed).encode();
+        var unused = group.cluster()
+                .state()
+                .fact(group.factKey(), heartbeat)
+                .whenComplete((done, failure) -> written(failure));
+    }
+
+    private void written(@Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        // A write that only the disk has refused still spreads.
+        boolean lost = cause != null && (cause instanceof ClockAhead || !(cause instanceof IOException));
+        if (lost && active()) {
+            LOG.warn("Cache group {} is bypassed until it can write to shared state", group.name(), cause);
+        }
+        refused = lost;
+    }
+}

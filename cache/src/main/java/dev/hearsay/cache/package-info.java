@@ -1,0 +1,9 @@
+/**
+ * Local Caffeine caches whose invalidations reach all instances. Start at {@link dev.hearsay.cache.ClusterCaches}.
+ *
+ * <p><b>Public API</b>.
+ */
+@NullMarked
+package dev.hearsay.cache;
+
+import org.jspecify.annotations.NullMarked;

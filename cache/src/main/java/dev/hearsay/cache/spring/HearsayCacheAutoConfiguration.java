@@ -1,0 +1,50 @@
+package dev.hearsay.cache.spring;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.cache.ClusterCaches;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+
+/**
+ * Makes a {@link HearsayCacheManager} for an application that has {@code @EnableCaching} and a {@link Cluster}, unless
+ * it defines a cache manager or sets {@code spring.cache.type}.
+ */
+@AutoConfiguration(
+        afterName = "dev.hearsay.spring.HearsayAutoConfiguration",
+        beforeName = {
+            "org.springframework.boot.autoconfigure.cache.CacheAutoConfiguration",
+            "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration"
+        })
+@ConditionalOnBean({Cluster.class, CacheAspectSupport.class})
+@ConditionalOnMissingBean(CacheManager.class)
+@ConditionalOnExpression(
+        "!environment.containsProperty('spring.cache.type') and environment.getProperty('hearsay.cache.enabled', T(Boolean), true)")
+@EnableConfigurationProperties(CacheProperties.class)
+public final class HearsayCacheAutoConfiguration {
+    HearsayCacheAutoConfiguration() {}
+
+    @Bean
+    HearsayCacheManager cacheManager(
+            Cluster cluster,
+            CacheProperties properties,
+            Environment environment,
+            ObjectProvider<HearsayCacheCustomizer> customizers) {
+        ClusterCaches.Builder builder = ClusterCaches.builder(cluster);
+        // An application that moves here from Boot's Caffeine caches keeps its expiry.
+        String inherited = environment.getProperty("spring.cache.caffeine.spec");
+        if (inherited != null && properties.spec() == null) {
+            builder.spec(inherited);
+        }
+        properties.applyTo(builder, environment.getProperty("spring.application.name"));
+        customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
+        return HearsayCacheManager.start(builder);
+    }
+}

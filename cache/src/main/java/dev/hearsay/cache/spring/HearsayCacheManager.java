@@ -1,0 +1,58 @@
+package dev.hearsay.cache.spring;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.cache.ClusterCaches;
+import java.lang.reflect.Field;
+import java.util.Collection;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Spring's {@link CacheManager} over {@link ClusterCaches}. It creates caches on first use and caches nulls. Thread-safe.
+ *
+ * <p>{@code evict}, {@code clear} and {@code put} reach all instances. Spring also calls {@code put} to fill the cache
+ * after a miss, which must stay local. So {@link #getCache} returns a new handle each time, as Spring asks for one per
+ * annotation and invocation. If a handle's first look-up misses and its next call puts that key, this is a fill. Code
+ * that keeps a handle should load with {@link Cache#get(Object, java.util.concurrent.Callable)}.
+ */
+public final class HearsayCacheManager implements CacheManager, AutoCloseable {
+    private final ClusterCaches caches;
+
+    private HearsayCacheManager(ClusterCaches caches) {
+        this.caches = caches;
+    }
+
+    /** Admits Spring's {@link SimpleKey} as a key and {@linkplain ClusterCaches.Builder#start starts} the caches. */
+    public static HearsayCacheManager start(ClusterCaches.Builder builder) {
+        // SimpleKey has no accessor, and its hash code and text can differ between JVMs.
+        Field params = requireNonNull(
+                ReflectionUtils.findField(SimpleKey.class, "params"), "this version of Spring has no SimpleKey.params");
+        ReflectionUtils.makeAccessible(params);
+        return new HearsayCacheManager(
+                builder.keyType(SimpleKey.class, key -> requireNonNull(ReflectionUtils.getField(params, key)))
+                        .start());
+    }
+
+    /** Returns the underlying caches. */
+    public ClusterCaches caches() {
+        return caches;
+    }
+
+    @Override
+    public Cache getCache(String name) {
+        return new CacheHandle(name, caches.cache(name));
+    }
+
+    @Override
+    public Collection<String> getCacheNames() {
+        return caches.names();
+    }
+
+    @Override
+    public void close() {
+        caches.close();
+    }
+}

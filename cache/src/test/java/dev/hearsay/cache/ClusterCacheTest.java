@@ -1,0 +1,65 @@
+package dev.hearsay.cache;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterCacheTest {
+    private final Instances app = new Instances(2, 1);
+    private final ClusterCache<Integer, Integer> rows = app.rows(0);
+
+    @ParameterizedTest
+    @CsvSource({"0,true", "0,false", "1,true", "1,false"})
+    void a_load_that_races_an_invalidation_is_neither_shared_nor_kept(int writer, boolean all) {
+        CompletableFuture<Integer> slow = new CompletableFuture<>();
+        CompletableFuture<Integer> first = rows.getAsync(1, key -> slow);
+        CompletableFuture<Integer> second = rows.getAsync(1, key -> CompletableFuture.completedFuture(-1));
+        Consumer<Integer> fill = rows.beginLoad(1);
+        if (all) {
+            app.rows(writer).invalidateAll();
+        } else {
+            app.rows(writer).invalidate(1);
+        }
+        app.sim.run(ofMillis(50));
+        fill.accept(0);
+        assertEquals(1, rows.get(1, key -> 1));
+        slow.complete(0);
+        assertEquals(List.of(0, 0, 1), List.of(first.join(), second.join(), rows.getIfPresent(1)));
+    }
+
+    @Test
+    void nulls_and_failures_are_not_cached() {
+        assertNull(rows.get(1, key -> null));
+        assertThrows(IllegalStateException.class, () -> rows.get(1, key -> rows.get(key, same -> 1)));
+        assertEquals(2, rows.get(1, key -> rows.get(2, other -> other)));
+    }
+
+    @Test
+    void a_cache_follows_its_own_spec() {
+        ClusterCaches caches = app.builder(0)
+                .group("other")
+                .spec("brief", "expireAfterWrite=1s")
+                .start();
+        caches.cache("brief").put(1, 1);
+        caches.cache("lasting").put(1, 1);
+        app.sim.run(ofSeconds(2));
+        assertNull(caches.cache("brief").getIfPresent(1));
+        assertEquals(1, caches.cache("lasting").getIfPresent(1));
+    }
+
+    @Test
+    void a_group_opens_once_on_a_node() {
+        assertThrows(IllegalStateException.class, app.builder(0)::start);
+        assertTrue(app.keepsValues(1));
+    }
+}

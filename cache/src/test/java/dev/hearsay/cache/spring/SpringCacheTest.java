@@ -1,0 +1,190 @@
+package dev.hearsay.cache.spring;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.NestedExceptionUtils;
+
+/** Two Boot applications over loopback sockets. */
+class SpringCacheTest {
+    private static final Map<String, Integer> DATABASE = new ConcurrentHashMap<>();
+    private static final AtomicInteger LOADS = new AtomicInteger();
+    private static List<ConfigurableApplicationContext> contexts;
+    private static Prices one;
+    private static Prices two;
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    @EnableCaching
+    static class Shop {
+        @Bean
+        Cluster cluster() {
+            return Hearsay.builder()
+                    .name("shop-" + UUID.randomUUID())
+                    .bind("127.0.0.1", 0)
+                    .start();
+        }
+
+        @Bean
+        Prices prices() {
+            return new Prices();
+        }
+    }
+
+    static class Prices {
+        @Cacheable(cacheNames = "prices", unless = "#result == null")
+        public Integer find(String item) {
+            LOADS.incrementAndGet();
+            return DATABASE.get(item);
+        }
+
+        @Cacheable(cacheNames = "prices", key = "#item")
+        public CompletableFuture<Integer> findLater(String item, CompletableFuture<Integer> source) {
+            return source;
+        }
+
+        @CachePut(cacheNames = "prices", key = "#item")
+        public int save(String item, int price) {
+            DATABASE.put(item, price);
+            return price;
+        }
+
+        @Cacheable(cacheNames = "rents", sync = true)
+        public Integer rent(String item, TimeUnit per) {
+            return DATABASE.get(item);
+        }
+
+        @CacheEvict("rents")
+        public void rentChanged(String item, TimeUnit per) {}
+
+        @CacheEvict(cacheNames = "rents", allEntries = true)
+        public void rentsChanged() {}
+    }
+
+    private static ConfigurableApplicationContext start(String... properties) {
+        return new SpringApplicationBuilder(Shop.class)
+                .properties("spring.main.banner-mode=off", "logging.level.root=off", "hearsay.cache.max-staleness=1m")
+                .properties(properties)
+                .run();
+    }
+
+    @BeforeAll
+    static void join() {
+        contexts = List.of(start(), start());
+        int port = contexts.get(0).getBean(Cluster.class).self().address().getPort();
+        contexts.get(1).getBean(Cluster.class).join("127.0.0.1:" + port).join().orThrow();
+        one = contexts.get(0).getBean(Prices.class);
+        two = contexts.get(1).getBean(Prices.class);
+    }
+
+    @AfterAll
+    static void stop() {
+        contexts.forEach(ConfigurableApplicationContext::close);
+    }
+
+    /** Waits until each has applied all that the other has sent so far. */
+    private static void exchange() {
+        for (int i = 0; i < 2; i++) {
+            Cache reader = contexts.get(i).getBean(CacheManager.class).getCache("marks");
+            assertNull(reader.putIfAbsent("mark", 1));
+            contexts.get(1 - i).getBean(CacheManager.class).getCache("marks").evict("mark");
+            Awaitility.await().pollInterval(ofMillis(2)).atMost(ofSeconds(30)).until(() -> reader.get("mark") == null);
+        }
+    }
+
+    @Test
+    void fills_do_not_evict_each_other() {
+        DATABASE.put("tea", 3);
+        LOADS.set(0);
+        for (int i = 0; i < 2; i++) {
+            assertEquals(List.of(3, 3), List.of(one.find("tea"), two.find("tea")));
+            exchange();
+        }
+        assertEquals(2, LOADS.get());
+    }
+
+    @Test
+    void a_put_reaches_the_other_also_after_a_miss_that_was_never_filled() {
+        assertNull(one.find("jam"));
+        DATABASE.put("jam", 1);
+        assertEquals(1, two.find("jam"));
+        one.save("jam", 2);
+        exchange();
+        assertEquals(2, two.find("jam"));
+    }
+
+    @Test
+    void evictions_reach_compound_keys_and_cached_nulls() {
+        assertNull(two.rent("van", TimeUnit.DAYS));
+        DATABASE.put("van", 1);
+        assertNull(two.rent("van", TimeUnit.DAYS));
+        one.rentChanged("van", TimeUnit.DAYS);
+        exchange();
+        assertEquals(1, two.rent("van", TimeUnit.DAYS));
+        DATABASE.put("van", 2);
+        one.rentsChanged();
+        exchange();
+        assertEquals(2, two.rent("van", TimeUnit.DAYS));
+    }
+
+    @Test
+    void a_fill_on_another_thread_loses_against_an_invalidation() {
+        CompletableFuture<Integer> slow = new CompletableFuture<>();
+        CompletableFuture<Integer> loading = two.findLater("oil", slow);
+        one.save("oil", 2);
+        exchange();
+        CompletableFuture.runAsync(() -> slow.complete(1)).join();
+        assertEquals(1, loading.join());
+        assertEquals(
+                2, two.findLater("oil", CompletableFuture.completedFuture(2)).join());
+        assertEquals(2, two.findLater("oil", slow).join());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"hearsay.cache.specs.prices,weakKeys", "hearsay.cache.max-staleness,5", "hearsay.cache.grup,a"})
+    void a_wrong_property_ends_the_start_with_its_name(String name, String value) {
+        Throwable cause = NestedExceptionUtils.getMostSpecificCause(
+                assertThrows(RuntimeException.class, () -> start(name + "=" + value)));
+        assertTrue(cause.getMessage().contains(name), cause::toString);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"spring.cache.type=none", "hearsay.cache.enabled=off"})
+    void boot_provides_the_manager_on_request(String property) {
+        try (ConfigurableApplicationContext context = start(property)) {
+            assertFalse(context.getBean(CacheManager.class) instanceof HearsayCacheManager);
+        }
+    }
+}
