@@ -2,6 +2,7 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.Suspected;
@@ -226,6 +227,11 @@ public interface Cluster extends AutoCloseable {
     /** Asks the members a question; see {@link #query(QueryRequest, QueryListener)}. */
     default CompletableFuture<QueryResult> query(QueryRequest request) {
         return query(request, QueryListener.SILENT);
+    }
+
+    /** Implements {@link Partitions#of}. A class that wraps a cluster forwards this call. */
+    default Partitions.Builder partitions() {
+        throw new UnsupportedOperationException("this cluster has no partitions: use PartitionMap.of");
     }
 
     /** Returns the operations that change the encryption keys of all members. */

@@ -11,8 +11,10 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.api.node.partition.NodePartitions;
 import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
@@ -72,6 +74,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final Promises promises;
 
     private volatile @Nullable MemberView view;
+    private volatile @Nullable NodePartitions partitions;
 
     /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
     private volatile @Nullable NodeServices services;
@@ -265,6 +268,19 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     @Override
     public CompletableFuture<QueryResult> query(QueryRequest request, QueryListener listener) {
         return serf.ask(requireNonNull(request, "request is null"), requireNonNull(listener, "listener is null"));
+    }
+
+    @Override
+    public Partitions.Builder partitions() {
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no partitions on bare memberlist: use PartitionMap.of");
+        }
+        synchronized (setup) {
+            if (partitions == null) {
+                partitions = new NodePartitions(this, driver, callbacks);
+            }
+            return partitions.builder();
+        }
     }
 
     @Override
@@ -528,6 +544,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             }
             for (Event event : events) {
                 onSaid(event);
+                if (partitions != null && event instanceof Event.MemberEvent) {
+                    partitions.onMembersChanged();
+                }
                 if (event instanceof Event.ReachChanged changed) {
                     ReachAdvice.tell(name(), changed, driver.snapshot().live());
                 }

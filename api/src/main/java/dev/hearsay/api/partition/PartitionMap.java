@@ -1,0 +1,209 @@
+package dev.hearsay.api.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.core.Prng;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which members have each partition. The same members and settings give the same map, in any order and in every
+ * release. Members appear by name. The map and its lists are immutable, and nothing may be null.
+ *
+ * <p>Members take part while they are alive, suspected or restarting. Partitions are numbered from 0, and a number
+ * out of range throws {@link IllegalArgumentException}.
+ */
+public final class PartitionMap {
+    private final PartitionSettings settings;
+    private final Roster roster;
+    private final List<String> members;
+    private final List<List<String>> owners;
+    private final long version;
+
+    private PartitionMap(PartitionSettings settings, Roster roster) {
+        this.settings = settings;
+        this.roster = roster;
+        this.members = roster.candidates().stream().map(Candidate::name).toList();
+        this.owners = Placement.of(roster.candidates(), settings);
+        this.version = digest();
+    }
+
+    /**
+     * Computes the map of a member list, such as {@code cluster.members()}.
+     *
+     * @throws IllegalArgumentException if two live members have the same name
+     */
+    public static PartitionMap of(Collection<ClusterMember> members, PartitionSettings settings) {
+        requireNonNull(settings, "settings is null");
+        return new PartitionMap(settings, Roster.of(requireNonNull(members, "members is null"), settings));
+    }
+
+    /** Returns the map of another member list. That is this object if nothing relevant has changed. */
+    public PartitionMap withMembers(Collection<ClusterMember> members) {
+        Roster next = Roster.of(requireNonNull(members, "members is null"), settings);
+        return next.equals(roster) ? this : new PartitionMap(settings, next);
+    }
+
+    private long digest() {
+        long hash = KeyHash.hash(settings.keyHash().name()) + count();
+        for (Candidate member : roster.candidates()) {
+            hash = Prng.mix(hash + member.seed());
+        }
+        for (List<String> replicas : owners) {
+            for (String name : replicas) {
+                hash = Prng.mix(hash + KeyHash.hash(name));
+            }
+        }
+        return hash;
+    }
+
+    /** Returns the settings. */
+    public PartitionSettings settings() {
+        return settings;
+    }
+
+    /** Returns how many partitions there are. */
+    public int count() {
+        return settings.count();
+    }
+
+    /** Returns the members that take part, ordered by name. */
+    public List<String> members() {
+        return members;
+    }
+
+    /** Returns a hash of the members and their partitions, to compare maps between nodes. Versions have no order. */
+    public long version() {
+        return version;
+    }
+
+    /** Returns messages about fewer members than replicas, missing zones and malformed weights. */
+    public List<String> warnings() {
+        return roster.warnings();
+    }
+
+    /** Returns the partition of a key. It does not depend on the members. */
+    public int partition(String key) {
+        return settings.keyHash().partition(requireNonNull(key, "key is null"), count());
+    }
+
+    /** Returns the partition of a binary key. */
+    public int partition(byte[] key) {
+        return settings.keyHash().partition(requireNonNull(key, "key is null"), count());
+    }
+
+    /**
+     * Returns the owner of a key.
+     *
+     * @throws IllegalStateException if no member takes part
+     */
+    public String owner(String key) {
+        List<String> replicas = owners(key);
+        if (replicas.isEmpty()) {
+            throw new IllegalStateException("no member takes part: an owner must be alive and weigh more than 0"
+                    + (settings.among().isEmpty() ? "" : ", and its tags must match " + settings.among()));
+        }
+        return replicas.get(0);
+    }
+
+    /** Returns the replicas of a key, the owner first. The list is shorter if too few members take part. */
+    public List<String> owners(String key) {
+        return owners.get(partition(key));
+    }
+
+    /** Returns the replicas of a partition, the owner first. */
+    public List<String> ownersOf(int partition) {
+        if (partition < 0 || partition >= count()) {
+            throw new IllegalArgumentException("partition is " + partition + ": must be 0 to " + (count() - 1));
+        }
+        return owners.get(partition);
+    }
+
+    /** Returns whether the member is the partition's first replica. */
+    public boolean owns(String member, int partition) {
+        return ownersOf(partition).indexOf(requireNonNull(member, "member is null")) == 0;
+    }
+
+    /** Returns the partitions that the member owns, in order. */
+    public List<Integer> ownedBy(String member) {
+        return partitions(partition -> owns(member, partition));
+    }
+
+    /** Returns the partitions of which the member is any replica, in order. */
+    public List<Integer> replicatedBy(String member) {
+        requireNonNull(member, "member is null");
+        return partitions(partition -> owners.get(partition).contains(member));
+    }
+
+    List<Integer> partitions(IntPredicate wanted) {
+        return IntStream.range(0, count()).filter(wanted).boxed().toList();
+    }
+
+    /**
+     * Returns all members in the order to try them for a key: its replicas, then the others as they would succeed
+     * them without zones and load limit. Each call sorts the members.
+     */
+    public List<String> preferenceList(String key) {
+        int partition = partition(key);
+        List<String> replicas = owners.get(partition);
+        Ranking ranking = new Ranking(count());
+        Stream<String> others = byScore(member -> ranking.score(member, ranking.rank(member, partition))).stream()
+                .map(Candidate::name)
+                .filter(name -> !replicas.contains(name));
+        return Stream.concat(replicas.stream(), others).toList();
+    }
+
+    /**
+     * Returns a tenant's own few members (a shuffle shard), chosen by weight and spread evenly over the zones. A larger
+     * subset begins with the smaller one. Each call sorts the members.
+     *
+     * @param size 1 or more; the result has all members if there are fewer
+     */
+    public List<String> subset(String tenant, int size) {
+        if (size < 1) {
+            throw new IllegalArgumentException("size is " + size + ": must be 1 or more");
+        }
+        long hash = KeyHash.hash(requireNonNull(tenant, "tenant is null"));
+        int[] taken = new int[members.size()];
+        Map<Integer, List<String>> rounds = new TreeMap<>();
+        for (Candidate candidate : byScore(member -> member.score(member.draw(hash)))) {
+            rounds.computeIfAbsent(taken[candidate.zone()]++, round -> new ArrayList<>())
+                    .add(candidate.name());
+        }
+        return rounds.values().stream().flatMap(List::stream).limit(size).toList();
+    }
+
+    private List<Candidate> byScore(ToDoubleFunction<Candidate> score) {
+        return roster.candidates().stream()
+                .map(member -> Map.entry(score.applyAsDouble(member), member))
+                .sorted(Map.Entry.comparingByKey())
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof PartitionMap map && settings.equals(map.settings) && roster.equals(map.roster);
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(version);
+    }
+
+    @Override
+    public String toString() {
+        return count() + " partitions on " + members.size() + " members, version "
+                + HexFormat.of().toHexDigits(version);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.hearsay.api.partition;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.wire.QueryFilters;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The part of a member list that decides a map.
+ *
+ * @param candidates ordered by name
+ * @param warnings where the members do not fit the settings
+ */
+record Roster(List<Candidate> candidates, List<String> warnings) {
+    private static final double MIN_WEIGHT = 0.001;
+    private static final double MAX_WEIGHT = 1_000_000;
+
+    static Roster of(Collection<ClusterMember> members, PartitionSettings settings) {
+        List<Candidate> candidates = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        Map<String, Integer> zones = new HashMap<>();
+        for (ClusterMember member : select(members, settings)) {
+            double weight = weight(member, settings.weightTag(), warnings);
+            if (weight > 0) {
+                int zone = zones.computeIfAbsent(zone(member, settings.zoneTag(), warnings), any -> zones.size());
+                candidates.add(new Candidate(member.name(), KeyHash.hash(member.name()), zone, weight));
+            }
+        }
+        if (candidates.size() < settings.replicas()) {
+            warnings.add(
+                    0,
+                    "replicas is " + settings.replicas()
+                            + ": must be at most the number of members that take part, which is " + candidates.size()
+                            + ". Partitions lack replicas until more members join");
+        }
+        return new Roster(List.copyOf(candidates), List.copyOf(warnings));
+    }
+
+    private static Collection<ClusterMember> select(Collection<ClusterMember> members, PartitionSettings settings) {
+        Map<String, ClusterMember> selected = new TreeMap<>();
+        for (ClusterMember member : members) {
+            if (stays(member) && selected.put(member.name(), member) != null) {
+                throw new IllegalArgumentException("members has '" + member.name() + "' twice: names must be unique");
+            }
+        }
+        settings.among().forEach((tag, expression) -> {
+            var pattern = QueryFilters.pattern(expression);
+            selected.values()
+                    .removeIf(member -> !pattern.matcher(member.tags().getOrDefault(tag, ""))
+                            .find());
+        });
+        return selected.values();
+    }
+
+    private static boolean stays(ClusterMember member) {
+        boolean present = member.status() == ClusterMember.Status.LEAVING
+                ? member.restarting()
+                : member.status().live();
+        return present && !member.tags().containsKey(Partitions.LEAVING_TAG);
+    }
+
+    private static String zone(ClusterMember member, String tag, List<String> warnings) {
+        String zone = tag.isEmpty()
+                ? member.name()
+                : member.tags().getOrDefault(tag, "").strip();
+        if (zone.isEmpty()) {
+            warnings.add(member.name() + " has no tag '" + tag + "': all such members count as one zone");
+        }
+        return zone;
+    }
+
+    private static double weight(ClusterMember member, String tag, List<String> warnings) {
+        String text = tag.isEmpty() ? null : member.tags().get(tag);
+        double weight = text == null ? 1 : number(text);
+        if (weight == 0 || (weight >= MIN_WEIGHT && weight <= MAX_WEIGHT)) {
+            return weight;
+        }
+        warnings.add("tag '" + tag + "' of " + member.name() + " is '" + text
+                + "': must be 0, or 0.001 to 1000000. It counts as 1");
+        return 1;
+    }
+
+    private static double number(String text) {
+        try {
+            return Double.parseDouble(text);
+        } catch (NumberFormatException e) {
+            return Double.NaN;
+        }
+    }
+}
