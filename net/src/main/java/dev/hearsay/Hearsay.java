@@ -8,6 +8,7 @@ import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.node.Seed;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
@@ -306,6 +307,12 @@ public final class Hearsay {
          */
         public Builder incarnation(long value) {
             settings.incarnation = value;
+            return this;
+        }
+
+        /** Sets the limits of requests and links. Default {@link MessageConfig#DEFAULTS}. */
+        public Builder messages(MessageConfig config) {
+            settings.messages = requireNonNull(config, "config is null");
             return this;
         }
 

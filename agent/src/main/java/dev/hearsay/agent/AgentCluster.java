@@ -13,6 +13,8 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.Reading;
 import dev.hearsay.core.Suspected;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +66,21 @@ final class AgentCluster implements Cluster {
             throw new UncheckedIOException(
                     "The tags are changed, but will be lost: Failed to write tags file: " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        return node.request(member, type, payload);
+    }
+
+    @Override
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        return node.send(member, type, payload);
+    }
+
+    @Override
+    public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        return node.onRequestAsync(type, handler);
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Reach;
@@ -16,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -236,6 +239,58 @@ public interface Cluster extends AutoCloseable {
 
     /** Returns the operations that change the encryption keys of all members. */
     Keys keys();
+
+    /**
+     * Sends a request to a member, which may be this node, and completes with the reply. The handler runs at most
+     * once. The future fails with a {@link dev.hearsay.api.message.RequestException}. Cancelling it tells the handler.
+     *
+     * @param payload at most 16 MiB. It is not copied, and must not change after the call
+     * @throws IllegalArgumentException if the payload is too long, or the name is not 1 to 255 bytes
+     * @throws IllegalStateException on bare memberlist
+     */
+    default CompletableFuture<byte[]> request(String member, String name, byte[] payload) {
+        return request(member, RequestType.of(name), payload);
+    }
+
+    /** Sends a request with the codecs and timeout of a type. If the reply's codec throws, the future fails with that. */
+    default <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        throw new UnsupportedOperationException("this cluster has no requests");
+    }
+
+    /**
+     * Sends a one-way message to a handler of requests. The member handles one sender's messages of one name in order,
+     * one at a time. The future completes when the message's turn has come, without waiting for the handler. Limits
+     * and failures are those of {@link #request(String, String, byte[])}.
+     */
+    default CompletableFuture<Void> send(String member, String name, byte[] payload) {
+        return send(member, RequestType.of(name), payload);
+    }
+
+    /** Sends a one-way message with the codec and timeout of a type. */
+    default <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        throw new UnsupportedOperationException("this cluster has no requests");
+    }
+
+    /**
+     * Handles the requests and messages of a name until the subscription is closed. The handler runs on the
+     * application's executor, for several requests at once. A returned array must not change afterwards.
+     *
+     * @throws IllegalStateException if the name has a handler, or on bare memberlist
+     */
+    default Subscription onRequest(String name, RequestHandler<byte[], byte[]> handler) {
+        return onRequest(RequestType.of(name), handler);
+    }
+
+    /** Handles requests and messages with the codecs of a type. */
+    default <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, R> handler) {
+        requireNonNull(handler, "handler is null");
+        return onRequestAsync(type, request -> CompletableFuture.completedFuture(handler.handle(request)));
+    }
+
+    /** Registers a handler that replies later. A request counts as in flight until the handler's stage completes. */
+    default <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        throw new UnsupportedOperationException("this cluster has no requests");
+    }
 
     /**
      * Returns the data that all members share.

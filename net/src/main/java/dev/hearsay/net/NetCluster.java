@@ -6,6 +6,7 @@ import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.NodeHost;
 import dev.hearsay.api.node.NodeSetup;
 import dev.hearsay.api.node.Seed;
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.core.Address;
@@ -74,6 +75,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.config,
                 settings.serf,
                 settings.state,
+                settings.messages,
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),
@@ -162,6 +164,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 resources.settings().scriptChecks);
         checks = runner;
         return runner;
+    }
+
+    @Override
+    protected final Connection dial(Address to, Connection.Listener listener) {
+        throw new UnsupportedOperationException("no links over sockets");
     }
 
     @Override

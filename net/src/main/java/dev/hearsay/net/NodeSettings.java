@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
@@ -55,6 +56,7 @@ public final class NodeSettings implements Cloneable {
 
     public boolean rejoinAfterLeave;
     public boolean scriptChecks;
+    public MessageConfig messages = MessageConfig.DEFAULTS;
 
     /** For callbacks; null: the runtime's. */
     public @Nullable Executor executor;

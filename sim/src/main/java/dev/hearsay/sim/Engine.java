@@ -312,11 +312,14 @@ final class Engine {
     StreamMessage carry(SimNode from, @Nullable SimNode to, StreamMessage message) {
         traffic.streamMessages++;
         if (streamsCounted) {
-            long bytes = sizes.of(message);
-            traffic.streamBytes += bytes;
-            from.streamBytesSent += bytes;
+            countStream(from, sizes.of(message));
         }
         return to == null ? message : codec.stream(from, to, message);
+    }
+
+    void countStream(SimNode from, long bytes) {
+        traffic.streamBytes += bytes;
+        from.streamBytesSent += bytes;
     }
 
     /** A process takes what came over a stream. */

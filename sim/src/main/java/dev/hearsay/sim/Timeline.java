@@ -49,7 +49,7 @@ public final class Timeline {
         });
     }
 
-    private Engine engine() {
+    Engine engine() {
         if (engine == null) {
             throw new IllegalStateException("the timeline belongs to no simulation yet");
         }

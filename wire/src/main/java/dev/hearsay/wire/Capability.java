@@ -30,7 +30,10 @@ public enum Capability {
     /** See {@link Peers.Ability#HEARTBEATS}. Only a node that judges by heartbeats announces it. */
     HEARTBEATS("heartbeats"),
     /** See {@link Peers.Ability#COMPACT_ACKS}. */
-    COMPACT_ACKS("compact-acks");
+    COMPACT_ACKS("compact-acks"),
+
+    /** It accepts links, which carry requests and topics. */
+    LINKS("links");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS)));

@@ -11,6 +11,12 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.node.message.Connection;
+import dev.hearsay.api.node.message.Frame;
+import dev.hearsay.api.node.message.Links;
+import dev.hearsay.api.node.message.Requests;
 import dev.hearsay.api.node.partition.NodePartitions;
 import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
@@ -35,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -79,6 +86,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
     private volatile @Nullable NodeServices services;
 
+    private volatile @Nullable Links links;
+    private volatile @Nullable Requests requests;
+
     /**
      * What a node is made of.
      *
@@ -115,6 +125,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** Makes what runs the health checks. Called at most once, on any thread. */
     protected abstract CheckRunner checkRunner();
+
+    /** On the loop: opens the connection of a link. See {@link Connection.Dialer}. */
+    protected abstract Connection dial(Address to, Connection.Listener listener);
 
     /** On the loop: the node says something, before the application hears of it. */
     protected void onSaid(Event event) {}
@@ -301,6 +314,57 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return nodeServices();
     }
 
+    @Override
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        return requests().request(member, type, payload);
+    }
+
+    @Override
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        return requests().send(member, type, payload);
+    }
+
+    @Override
+    public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        return requests().register(type, handler);
+    }
+
+    private Requests requests() {
+        Requests made = requests;
+        if (made != null) {
+            return made;
+        }
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no requests on bare memberlist");
+        }
+        synchronized (setup) {
+            if (requests == null) {
+                requests = new Requests(links(), promises, callbacks);
+            }
+            return requests;
+        }
+    }
+
+    /** Returns the links to other members, which belong to the loop. Any thread. */
+    protected final Links links() {
+        Links made = links;
+        if (made != null) {
+            return made;
+        }
+        synchronized (setup) {
+            if (links == null) {
+                links = new Links(driver, setup, this::dial, this::receiver);
+            }
+            return links;
+        }
+    }
+
+    private Links.Receiver receiver(Frame.Kind kind) {
+        return switch (kind) {
+            case CALL, BULK_CALL, MESSAGE, TOPIC -> requests();
+        };
+    }
+
     private NodeServices nodeServices() {
         NodeServices made = services;
         if (made != null) {
@@ -381,7 +445,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
     public final Map<String, Object> figures() {
-        return Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
+        Map<String, Object> figures =
+                Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
+        if (links != null) {
+            links.counters().addTo(figures);
+        }
+        return figures;
     }
 
     /** Hands out a reading at once and then each second. The reader runs on the loop, and must not block. */
@@ -519,6 +588,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Takes what the node says, on its loop: some of it is for the application's listeners, the rest for a part of this. */
     private final class Host implements NodeHost {
         @Override
+        public Connection.Listener onLink(Connection connection) {
+            return links().accept(connection);
+        }
+
+        @Override
         public boolean onState(Event event) {
             if (event instanceof Event.StateChanged change) {
                 Entry entry = change.after() == null ? change.before() : change.after();
@@ -539,6 +613,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
         @Override
         public void onEvents(List<Event> events) {
+            if (links != null) {
+                links.onEvents(events);
+            }
             if (services != null) {
                 services.onEvents(events);
             }
@@ -570,6 +647,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
             promises.close();
+            if (links != null) {
+                links.stop();
+            }
+            if (requests != null) {
+                requests.stop();
+            }
             if (services != null) {
                 services.stop();
             }

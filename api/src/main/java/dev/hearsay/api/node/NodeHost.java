@@ -1,5 +1,6 @@
 package dev.hearsay.api.node;
 
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Event;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ public interface NodeHost {
     default boolean onState(Event event) {
         return false;
     }
+
+    /** A peer has opened the connection of a link. Returns its listener. */
+    Connection.Listener onLink(Connection connection);
 
     /** A turn is over; {@link #onEvents} follows, at once or later. */
     default void onTurnEnd() {}

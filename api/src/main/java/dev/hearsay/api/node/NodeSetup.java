@@ -1,6 +1,7 @@
 package dev.hearsay.api.node;
 
 import dev.hearsay.api.KeyringStore;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param config how the node behaves
  * @param serf limits of Serf's layer; of no meaning without Serf
  * @param state whether and how state is shared; likewise
+ * @param messages limits of requests and links
  * @param bare whether the application is the layer above, as on bare memberlist, and not Serf
  * @param keyringStore where changed keys go; null: nowhere
  * @param callbacks where the application is called
@@ -26,6 +28,7 @@ public record NodeSetup(
         Config config,
         SerfConfig serf,
         StateConfig state,
+        MessageConfig messages,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** What callers of a node wait for: none waits for ever, as all fail when the node stops. Any thread. */
-final class Promises {
+public final class Promises {
     private final String node;
     private final NodeLoop loop;
     private final Executor executor;
@@ -47,18 +47,29 @@ final class Promises {
         return promise;
     }
 
+    /** The same, with an action for a caller that gives up. The action may also run after other failures. */
+    public <T> CompletableFuture<T> make(Runnable onAbandoned) {
+        CompletableFuture<T> promise = make();
+        var unused = promise.whenComplete((value, failure) -> {
+            if (failure != null) {
+                onAbandoned.run();
+            }
+        });
+        return promise;
+    }
+
     /** The node has stopped: nothing that was promised comes any more. */
     void close() {
         made.values().forEach(promise -> fail(promise, closedFailure()));
     }
 
     /** Whoever waits for it goes on at once; what hangs on it runs where the application wants it. */
-    <T> void complete(CompletableFuture<T> promise, @Nullable T value) {
+    public <T> void complete(CompletableFuture<T> promise, @Nullable T value) {
         settle(promise, value, null);
     }
 
     /** Fails it, likewise. */
-    void fail(CompletableFuture<?> promise, Throwable failure) {
+    public void fail(CompletableFuture<?> promise, Throwable failure) {
         settle(promise, null, failure);
     }
 
@@ -78,7 +89,7 @@ final class Promises {
      * Runs application code where the application wants it; if it has shut its executor down, on the fallback; and here if that has ended,
      * too, as all threads of the node have before it is closed.
      */
-    void run(Runnable action) {
+    public void run(Runnable action) {
         try {
             executor.execute(action);
         } catch (RejectedExecutionException e) {

@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
@@ -11,4 +12,5 @@ import dev.hearsay.wire.WireConfig;
  * @param seed everything random follows from it
  * @param wire what goes around messages in the beginning: it costs bytes, and is not put around anything
  */
-record FixtureSettings(long seed, Config config, SerfConfig serf, StateConfig state, WireConfig wire) {}
+record FixtureSettings(
+        long seed, Config config, SerfConfig serf, StateConfig state, WireConfig wire, MessageConfig messages) {}

@@ -10,6 +10,7 @@ import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
+import dev.hearsay.sim.TcpModel;
 import dev.hearsay.sim.Timeline;
 import dev.hearsay.wire.AnnouncedPeers;
 import dev.hearsay.wire.MemberlistSizes;
@@ -43,6 +44,7 @@ public final class SimulatedClusters {
     private final List<@Nullable VirtualCluster> clusters = new ArrayList<>();
     private final List<@Nullable VirtualScheduler> schedulers = new ArrayList<>();
     private @Nullable Thread runner;
+    private @Nullable TcpModel tcp;
     private @Nullable InvariantViolation failure;
 
     SimulatedClusters(SimulatedClustersBuilder builder) {
@@ -93,7 +95,14 @@ public final class SimulatedClusters {
         return started.table();
     }
 
-    private VirtualCluster at(SimNode node) {
+    TcpModel tcp() {
+        if (tcp == null) {
+            tcp = new TcpModel(timeline);
+        }
+        return tcp;
+    }
+
+    VirtualCluster at(SimNode node) {
         return at(node.index());
     }
 

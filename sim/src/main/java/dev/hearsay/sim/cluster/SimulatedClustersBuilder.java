@@ -1,5 +1,6 @@
 package dev.hearsay.sim.cluster;
 
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
@@ -23,6 +24,7 @@ public final class SimulatedClustersBuilder {
     SerfConfig serf = SerfConfig.DEFAULTS;
     StateConfig state = StateConfig.DEFAULTS;
     WireConfig wire = WireConfig.PLAIN;
+    private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
     boolean durable;
     private IntFunction<Map<String, String>> tags = node -> Collections.emptyMap();
@@ -87,6 +89,12 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
+    /** Sets the limits of requests and links. Default {@link MessageConfig#DEFAULTS}. */
+    public SimulatedClustersBuilder messages(MessageConfig value) {
+        messages = value;
+        return this;
+    }
+
     /** Starts with a converged cluster. All members know each other, and none has to join. */
     public SimulatedClustersBuilder together() {
         together = true;
@@ -105,7 +113,7 @@ public final class SimulatedClustersBuilder {
     }
 
     FixtureSettings common() {
-        return new FixtureSettings(seed, config, serf, state, wire);
+        return new FixtureSettings(seed, config, serf, state, wire, messages);
     }
 
     SimulationBuilder.Announced announced(int node) {

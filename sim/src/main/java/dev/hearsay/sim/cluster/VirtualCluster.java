@@ -6,11 +6,13 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.NodeHost;
 import dev.hearsay.api.node.NodeSetup;
 import dev.hearsay.api.node.Seed;
 import dev.hearsay.api.node.WatchedTable;
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.api.service.HealthStatus;
@@ -81,6 +83,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.config(),
                 settings.serf(),
                 settings.state(),
+                settings.messages(),
                 false,
                 null,
                 callbacks,
@@ -117,7 +120,16 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
         driver.killed();
     }
 
+    Connection.Listener accept(Connection connection) {
+        return links().accept(connection);
+    }
+
     // ---- what differs from sockets
+
+    @Override
+    protected Connection dial(Address to, Connection.Listener listener) {
+        return VirtualConnection.dial(process, to, listener);
+    }
 
     @Override
     protected CompletableFuture<List<Address>> resolve(Seed seed) {
@@ -154,6 +166,18 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
         CompletableFuture<JoinResult> result = super.join(seeds, replay);
         note("join " + String.join(" ", seeds));
         return result;
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        note("request " + requireNonNull(type, "type is null").name() + " to " + member);
+        return super.request(member, type, payload);
+    }
+
+    @Override
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        note("send " + requireNonNull(type, "type is null").name() + " to " + member);
+        return super.send(member, type, payload);
     }
 
     @Override

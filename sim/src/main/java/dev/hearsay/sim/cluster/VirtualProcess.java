@@ -20,6 +20,10 @@ final class VirtualProcess {
         this.start = timeline.starts(node) + 1;
     }
 
+    SimulatedClusters clusters() {
+        return clusters;
+    }
+
     Timeline timeline() {
         return timeline;
     }

@@ -1,0 +1,11 @@
+package dev.hearsay.api.message;
+
+/** The member's handler or its codec threw. The message has the class and text of that exception. */
+public final class HandlerFailedException extends RequestException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates a failure of a request to the named member. */
+    public HandlerFailedException(String member, String message) {
+        super(member, message);
+    }
+}

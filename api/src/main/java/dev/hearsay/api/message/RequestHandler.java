@@ -1,0 +1,19 @@
+package dev.hearsay.api.message;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the requests and messages of one name.
+ *
+ * @param <Q> the type of the payload
+ * @param <R> the type of the reply
+ */
+@FunctionalInterface
+public interface RequestHandler<Q, R> {
+    /**
+     * Returns the reply. Null is sent as zero bytes.
+     *
+     * @throws Exception to fail the request with {@link HandlerFailedException}
+     */
+    @Nullable R handle(Request<Q> request) throws Exception;
+}

@@ -1,0 +1,71 @@
+package dev.hearsay.sim;
+
+import dev.hearsay.core.Address;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What TCP makes of the simulated network, for connections that stay open. A lost segment is sent again: after a round trip if three segments
+ * follow it (fast retransmit), and otherwise after a timeout that doubles. There is no congestion control. Internal.
+ */
+public final class TcpModel {
+    /** Linux's shortest retransmission timeout. */
+    public static final long RETRANSMIT_NANOS = 200_000_000;
+
+    private static final int SEGMENT_BYTES = 1448;
+    private static final int DUPLICATE_ACKS = 3;
+    private static final int MAX_ATTEMPTS = 4;
+
+    private final Engine engine;
+    private int segments;
+
+    /** Models the timeline's network. */
+    public TcpModel(Timeline timeline) {
+        this.engine = timeline.engine();
+    }
+
+    /** Returns the machine with this address, or null. */
+    public @Nullable SimNode at(Address address) {
+        return engine.at(address);
+    }
+
+    /** Sends and counts bytes. Returns the nanoseconds until all have arrived, or -1 if the sender must try again. */
+    public long send(SimNode from, SimNode to, int bytes, boolean opening) {
+        Links links = engine.links();
+        if (from.isBlocked() || to.isBlocked() || to.isOff() || links.stopsStream(from.index(), to.index(), opening)) {
+            return -1;
+        }
+        Path path = links.path(from.index(), to.index());
+        long latency = latency(from, to);
+        long recovery = 0;
+        long sent = 0;
+        for (int left = bytes; left > 0; left -= SEGMENT_BYTES) {
+            int losses = 0;
+            while (lost(path, from, to)) {
+                if (++losses > MAX_ATTEMPTS) {
+                    return -1;
+                }
+            }
+            sent += (losses + 1L) * Math.min(left, SEGMENT_BYTES);
+            boolean fast = left > DUPLICATE_ACKS * SEGMENT_BYTES;
+            recovery = Math.max(recovery, fast ? 2 * latency * losses : RETRANSMIT_NANOS * ((1L << losses) - 1));
+        }
+        engine.countStream(from, sent);
+        to.streamBytesReceived += bytes;
+        long uplink = path.limited() ? path.streamUplink(from.index(), sent, engine.now(), Long.MAX_VALUE) : 0;
+        return uplink + recovery + latency;
+    }
+
+    /** Returns the nanoseconds of one way without loss. */
+    public long latency(SimNode from, SimNode to) {
+        return engine.links().path(from.index(), to.index()).latency(fate(from, to));
+    }
+
+    private boolean lost(Path path, SimNode from, SimNode to) {
+        long fate = fate(from, to);
+        return path.corrupted(fate) || engine.links().lost(path, from.index(), to.index(), fate);
+    }
+
+    private long fate(SimNode from, SimNode to) {
+        return engine.links().fate(from.index(), to.index(), Digest.KINDS, segments++);
+    }
+}

@@ -1,0 +1,163 @@
+package dev.hearsay.sim.cluster;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.node.message.Connection;
+import dev.hearsay.core.Address;
+import dev.hearsay.sim.SimNode;
+import dev.hearsay.sim.TcpModel;
+import dev.hearsay.sim.Timeline;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One end of a link's connection in virtual time. A peer that is paused or cut off fills its window. */
+final class VirtualConnection implements Connection {
+    private static final int WINDOW_BYTES = 1 << 20;
+
+    /** What the codec puts around a chunk that travels alone, without encryption. */
+    private static final int FRAMING_BYTES = 8;
+
+    /** As Linux's {@code tcp_retries2}. */
+    private static final int MAX_RETRIES = 15;
+
+    private static final int MAX_DOUBLINGS = 9;
+
+    private final VirtualProcess process;
+    private final TcpModel tcp;
+    private final SimNode remote;
+    private final Deque<Data> unsent = new ArrayDeque<>();
+    private final Deque<Data> travelling = new ArrayDeque<>();
+    private @Nullable VirtualConnection peer;
+    private @Nullable Listener listener;
+    private long unacknowledged;
+    private long lastArrival;
+
+    private record Data(int bytes, Runnable onArrival) {}
+
+    private VirtualConnection(VirtualProcess process, SimNode remote) {
+        this.process = process;
+        this.tcp = process.clusters().tcp();
+        this.remote = remote;
+    }
+
+    static Connection dial(VirtualProcess process, Address to, Listener listener) {
+        SimNode target = process.clusters().tcp().at(to);
+        VirtualConnection near = new VirtualConnection(process, target == null ? process.node() : target);
+        near.listener = listener;
+        near.send(FRAMING_BYTES, target == null ? () -> near.end("no route to " + to) : near::onDialArrived);
+        return near;
+    }
+
+    private void onDialArrived() {
+        VirtualCluster acceptor = process.clusters().at(remote);
+        VirtualConnection far = new VirtualConnection(acceptor.process(), process.node());
+        peer = far;
+        far.peer = this;
+        if (remote.isUp()) {
+            far.listener = acceptor.accept(far);
+            far.send(FRAMING_BYTES, () -> tell(Listener::onWritable));
+        } else {
+            far.send(FRAMING_BYTES, () -> end("connection refused"));
+        }
+    }
+
+    @Override
+    public boolean writable() {
+        return unacknowledged < WINDOW_BYTES;
+    }
+
+    @Override
+    public void write(byte[] prefix, byte[] body, int offset, int length) {
+        ByteBuffer chunk = Connection.chunk(prefix, body, offset, length);
+        send(FRAMING_BYTES + chunk.remaining(), () -> requireNonNull(peer).receive(chunk));
+    }
+
+    private void receive(ByteBuffer chunk) {
+        if (listener == null) {
+            // A reset, in case the first notice was lost in a partition.
+            sendEnd();
+        } else {
+            tell(reader -> reader.onChunk(chunk));
+        }
+    }
+
+    @Override
+    public void close() {
+        if (listener != null) {
+            listener = null;
+            sendEnd();
+        }
+    }
+
+    private void sendEnd() {
+        send(FRAMING_BYTES, () -> {
+            if (peer != null) {
+                peer.end("the connection was closed");
+            }
+        });
+    }
+
+    private void end(String reason) {
+        tell(last -> {
+            listener = null;
+            last.onClosed(reason);
+        });
+    }
+
+    private void tell(Consumer<Listener> news) {
+        if (listener != null && process.alive()) {
+            news.accept(listener);
+        }
+    }
+
+    private void send(int bytes, Runnable onArrival) {
+        unacknowledged += bytes;
+        unsent.add(new Data(bytes, onArrival));
+        if (unsent.size() == 1) {
+            transmit(0);
+        }
+    }
+
+    private void transmit(int earlierRetries) {
+        Timeline timeline = process.timeline();
+        for (int retries = earlierRetries; !unsent.isEmpty(); retries = 0) {
+            long delay = tcp.send(process.node(), remote, unsent.element().bytes(), peer == null);
+            if (delay < 0) {
+                retry(retries);
+                return;
+            }
+            travelling.add(unsent.remove());
+            lastArrival = Math.max(lastArrival, timeline.now() + delay);
+            timeline.schedule(remote, lastArrival - timeline.now(), this::arrive);
+        }
+    }
+
+    private void retry(int retries) {
+        if (retries < MAX_RETRIES) {
+            process.timeline()
+                    .schedule(
+                            process.node(),
+                            TcpModel.RETRANSMIT_NANOS << Math.min(retries, MAX_DOUBLINGS),
+                            () -> transmit(retries + 1));
+        } else {
+            unsent.clear();
+            end("the connection timed out");
+        }
+    }
+
+    private void arrive() {
+        Data data = travelling.remove();
+        int bytes = data.bytes();
+        data.onArrival().run();
+        process.later(tcp.latency(remote, process.node()), () -> {
+            boolean full = !writable();
+            unacknowledged -= bytes;
+            if (full && writable()) {
+                tell(Listener::onWritable);
+            }
+        });
+    }
+}
