@@ -29,8 +29,11 @@ public final class CacheBench {
             if (Double.isNaN(pool.converge(60))) {
                 throw new IllegalStateException("the members did not find each other");
             }
-            List<ClusterCache<String, String>> caches = pool.nodes().stream()
-                    .map(node -> ClusterCaches.builder(node).start().<String, String>cache("bench"))
+            List<ClusterCaches> instances = pool.nodes().stream()
+                    .map(node -> ClusterCaches.builder(node).start())
+                    .toList();
+            List<ClusterCache<String, String>> caches = instances.stream()
+                    .map(each -> each.<String, String>cache("bench"))
                     .toList();
             double[] millis = new double[SAMPLES];
             // The first pass warms up.
@@ -49,6 +52,7 @@ public final class CacheBench {
                     .line("hit", hitNanos(key -> ours.get(key, same -> same)), "ns")
                     .line("hit_caffeine", hitNanos(key -> bare.get(key, same -> same)), "ns")
                     .print();
+            instances.forEach(ClusterCaches::close);
         }
     }
 

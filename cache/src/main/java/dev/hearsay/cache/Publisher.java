@@ -91,7 +91,10 @@ final class Publisher {
         // A write that only the disk has refused still spreads.
         boolean lost = cause != null && (cause instanceof ClockAhead || !(cause instanceof IOException));
         if (lost && active()) {
-            LOG.warn("Cache group {} is bypassed until it can write to shared state", group.name(), cause);
+            LOG.warn(
+                    "Cache group {} is bypassed while it cannot write to shared state: {}",
+                    group.name(),
+                    String.valueOf(cause));
         }
         refused = lost;
     }
