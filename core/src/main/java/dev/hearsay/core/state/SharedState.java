@@ -23,7 +23,7 @@ public final class SharedState {
     private final long replica;
     private final HybridClock clock = new HybridClock();
     private final OtherClocks clocks;
-    private final StateTable table = new StateTable();
+    private final StateTable table;
     private final StateContext context;
     private final Quarantine quarantine = new Quarantine();
     private final Counters counters;
@@ -47,6 +47,7 @@ public final class SharedState {
      */
     public SharedState(NodeContext node, StateConfig config) {
         this.replica = node.random().nextLong() | 1;
+        this.table = new StateTable(replica);
         this.self = node.name();
         this.config = config;
         this.counters = node.counters();

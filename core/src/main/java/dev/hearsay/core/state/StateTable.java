@@ -28,8 +28,7 @@ final class StateTable {
 
     private final NavigableMap<EntryId, Entry> entries = new SortedView<>(ids, byId);
 
-    /** By their hashes. Looked up only: its order means nothing. */
-    private final Map<Long, Entry> byHash = new HashMap<>();
+    private final HashIndex byHash;
 
     /** Entries that are over some day, the first of them first; those that are no longer in the table are skipped. */
     private final PriorityQueue<Entry> ending =
@@ -40,12 +39,17 @@ final class StateTable {
     private long bytes;
     private int live;
 
+    /** @param seed see {@link HashIndex} */
+    StateTable(long seed) {
+        byHash = new HashIndex(seed);
+    }
+
     @Nullable Entry find(EntryId id) {
         return byId.get(id);
     }
 
     @Nullable Entry find(long hash) {
-        return byHash.get(hash);
+        return byHash.find(hash);
     }
 
     /** All entries by id; read only. */
@@ -61,7 +65,7 @@ final class StateTable {
         } else {
             ids.add(entry.id());
         }
-        byHash.put(entry.hash(), entry);
+        byHash.put(entry);
         sketch.add(entry.hash());
         sum += entry.hash();
         bytes += entry.bytes();
@@ -91,7 +95,7 @@ final class StateTable {
     /** Versions that were replaced do not stay here until their end, if they are many. */
     private void tidyEnding() {
         if (ending.size() > 2 * byId.size() + SLACK) {
-            ending.removeIf(entry -> !byHash.containsKey(entry.hash()));
+            ending.removeIf(entry -> find(entry.hash()) == null);
         }
     }
 
@@ -99,7 +103,7 @@ final class StateTable {
     void dropOver(long time, Consumer<Entry> dropped) {
         for (Entry first = ending.peek(); first != null && first.over() <= time; first = ending.peek()) {
             ending.remove();
-            if (byHash.containsKey(first.hash())) {
+            if (find(first.hash()) != null) {
                 remove(first);
                 dropped.accept(first);
             }

@@ -17,7 +17,7 @@ final class Replica {
     /** A day in 2026, in milliseconds since 1970. */
     static final long DAY = 1_780_000_000_000L;
 
-    final StateTable table = new StateTable();
+    final StateTable table = new StateTable(1);
     final HybridClock clock = new HybridClock();
     final Counters counters = new Counters();
     final Quarantine quarantine = new Quarantine();

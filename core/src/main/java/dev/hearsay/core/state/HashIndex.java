@@ -1,0 +1,85 @@
+package dev.hearsay.core.state;
+
+import dev.hearsay.core.Prng;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Entries by their hashes, with linear probing. Each write is announced to a member about a dozen times, and a map of boxed numbers
+ * follows three references for each look.
+ */
+final class HashIndex {
+    private static final int FIRST_SLOTS = 4;
+
+    private final long seed;
+    private long[] hashes = new long[FIRST_SLOTS];
+    private @Nullable Entry[] entries = new Entry[FIRST_SLOTS];
+    private int size;
+
+    /** @param seed differs between nodes, so that no set of hashes collides at all of them */
+    HashIndex(long seed) {
+        this.seed = seed;
+    }
+
+    @Nullable Entry find(long hash) {
+        return entries[slot(hash)];
+    }
+
+    /** Adds an entry, in place of any with its hash. */
+    void put(Entry entry) {
+        int slot = slot(entry.hash());
+        size += entries[slot] == null ? 1 : 0;
+        set(slot, entry.hash(), entry);
+        if (2 * size > entries.length) {
+            grow();
+        }
+    }
+
+    /** Closes the gap with later entries that a search would not reach otherwise. */
+    void remove(long hash) {
+        int gap = slot(hash);
+        if (entries[gap] == null) {
+            return;
+        }
+        for (int at = wrap(gap + 1); entries[at] != null; at = wrap(at + 1)) {
+            if (wrap(at - home(hashes[at])) >= wrap(at - gap)) {
+                set(gap, hashes[at], entries[at]);
+                gap = at;
+            }
+        }
+        entries[gap] = null;
+        size--;
+    }
+
+    private void grow() {
+        @Nullable Entry[] old = entries;
+        hashes = new long[2 * old.length];
+        entries = new Entry[2 * old.length];
+        for (Entry entry : old) {
+            if (entry != null) {
+                set(slot(entry.hash()), entry.hash(), entry);
+            }
+        }
+    }
+
+    private void set(int slot, long hash, @Nullable Entry entry) {
+        hashes[slot] = hash;
+        entries[slot] = entry;
+    }
+
+    /** Where the hash is, or the free slot where it belongs. */
+    private int slot(long hash) {
+        int at = home(hash);
+        while (entries[at] != null && hashes[at] != hash) {
+            at = wrap(at + 1);
+        }
+        return at;
+    }
+
+    private int home(long hash) {
+        return wrap((int) Prng.mix(hash ^ seed));
+    }
+
+    private int wrap(int slot) {
+        return slot & (entries.length - 1);
+    }
+}
