@@ -75,8 +75,10 @@
     <!-- With =false on the command line, one build lists the warnings of all files instead of stopping at the first. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <string.concat>inline</string.concat>
-    <!-- Compiler options for a module's test JVM. With full inlining, compiling takes over a quarter of a simulation test's CPU time. -->
-    <test.jit/>
+    <!-- Compiler flags of test JVMs. Most tests end before the optimizing compiler pays off: modules that compute a lot set their own. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit}</test.jvm.flags>
+    <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. -->
     <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50</test.jit.simulations>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
@@ -239,24 +241,6 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-packaging</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-browser</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-hosts</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-clients</artifactId>
         <version>${project.version}</version>
         <type>pom</type>
       </dependency>
@@ -683,6 +667,7 @@
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <useModulePath>false</useModulePath>
+            <argLine>${test.jvm.flags}</argLine>
           </configuration>
         </plugin>
         <plugin>
@@ -759,7 +744,7 @@
             </properties>
             <!-- One JVM per module, and no test may leave it behind. -->
             <forkedProcessExitTimeoutInSeconds>30</forkedProcessExitTimeoutInSeconds>
-            <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit}</argLine>
+            <argLine>${test.jvm.flags}</argLine>
           </configuration>
         </plugin>
         <plugin>

@@ -13,8 +13,8 @@
   <description>The process: agent, RPC and command line in one jar.</description>
 
   <properties>
-    <!-- Two JVMs: the tests of a class have members, files and addresses of their own. -->
-    <forkCount>2</forkCount>
+    <!-- Three JVMs: the tests mostly wait, and those of a class have members, files and addresses of their own. -->
+    <forkCount>3</forkCount>
     <second.jdk.skip>false</second.jdk.skip>
     <second.jdk.tests>dev.hearsay.agent.http.**,!HttpAgentTest</second.jdk.tests>
   </properties>

@@ -12,6 +12,10 @@
   <name>Hearsay benchmarks</name>
   <description>Measurements, run by bench/run: never tests.</description>
 
+  <properties>
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

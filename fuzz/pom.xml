@@ -60,7 +60,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Jazzer adds an agent to the running JVM, of which newer JDKs warn. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true -XX:+EnableDynamicAgentLoading</argLine>
+          <argLine>${test.jvm.flags} -XX:+EnableDynamicAgentLoading</argLine>
           <systemPropertyVariables>
             <!-- As tests, the targets run without instrumentation: its hooks are for finding inputs. -->
             <jazzer.hooks>false</jazzer.hooks>

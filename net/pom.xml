@@ -18,6 +18,8 @@
     <second.jdk.skip>false</second.jdk.skip>
     <!-- What touches class loaders, threads, files and sockets. -->
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>
+    <!-- The tests mostly wait, on ports that the system chooses. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
@@ -205,7 +207,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The last: newer JDKs hold some classes softly, for minutes where memory is plenty. RedeployTest waits for them to go. -->
-          <argLine>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true -XX:SoftRefLRUPolicyMSPerMB=0</argLine>
+          <argLine>${test.jvm.flags} -XX:SoftRefLRUPolicyMSPerMB=0</argLine>
           <systemPropertyVariables>
             <netty.expected>${netty.version}</netty.expected>
           </systemPropertyVariables>

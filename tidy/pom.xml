@@ -13,13 +13,13 @@
   <description>Tests of the repository itself: direction of dependency, banned APIs, comments, documents, compatibility.</description>
 
   <properties>
-    <!-- Two JVMs: it is built last and alone, and some of its tests wait for other processes. -->
+    <!-- Two JVMs: some of its tests wait for other processes. -->
     <forkCount>2</forkCount>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
-  <!-- All other modules, so that this one is built last and its tests see what they compiled. -->
+  <!-- All modules with main classes or packages, so that its tests see what they built. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -81,24 +81,6 @@
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-packaging</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-browser</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-hosts</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-clients</artifactId>
       <type>pom</type>
       <scope>test</scope>
     </dependency>

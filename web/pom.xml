@@ -13,6 +13,10 @@
   <description>The core and the simulator in JavaScript, and a check that they behave there as on the JVM.</description>
 
 
+  <properties>
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>

@@ -16,6 +16,7 @@
     <maven.deploy.skip>false</maven.deploy.skip>
     <!-- Allocates less for the message of each malformed part, of which a packet may have hundreds. -->
     <string.concat>indyWithConstants</string.concat>
+    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
   </properties>
 
   <dependencies>

@@ -40,16 +40,8 @@ public final class AgentProcess implements AutoCloseable {
 
     /** The commands of our own jar, in a JVM of the same kind. */
     public static List<String> hearsay(String... args) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx128m",
-                // As the manifest of the jar says.
-                "--add-opens=java.base/sun.nio.ch=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
+        List<String> command = ChildJvm.command();
+        command.add(Main.class.getName());
         command.addAll(List.of(args));
         return command;
     }

@@ -2,7 +2,7 @@ package dev.hearsay.browser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.agent.Main;
+import dev.hearsay.agent.AgentProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,16 +14,7 @@ final class Exported {
     static FileServer site(Path folder) throws Exception {
         Path site = folder.resolve("site");
         Path log = folder.resolve("log");
-        List<String> command = List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "lab",
-                "--export",
-                site.toString());
+        List<String> command = AgentProcess.hearsay("lab", "--export", site.toString());
         int code = new ProcessBuilder(command)
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())

@@ -103,12 +103,14 @@ class TidyTest {
     }
 
     @Test
-    void tidySeesEveryModule() {
+    void tidySeesEveryModuleWithMainClasses() {
         String pom = repository.read("tidy/pom.xml");
         // The libraries of a program with a parent of its own would mix with ours; its place in the list of modules has
         // to do.
         none(repository.modules().stream()
                 .filter(module -> repository.isOurs(module) && !module.equals("tidy"))
+                .filter(module ->
+                        Files.isDirectory(repository.root().resolve(module).resolve("src/main")))
                 .filter(module -> !pom.contains("<artifactId>" + artifact(module) + "</artifactId>"))
                 .map(module ->
                         "tidy does not depend on " + module + ": it may then be built before it and judge old classes.")

@@ -69,6 +69,10 @@ final class Stranger {
         // The build that runs these tests has told its tools where it is.
         process.environment().keySet().removeIf(name -> name.startsWith("MAVEN_") || name.startsWith("JAVA_TOOL"));
         process.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        // Maven and Gradle end before the optimizing compiler pays off.
+        for (String options : List.of("MAVEN_OPTS", "GRADLE_OPTS")) {
+            process.environment().put(options, "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+        }
         return process.start();
     }
 
