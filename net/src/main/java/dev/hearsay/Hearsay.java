@@ -21,6 +21,7 @@ import dev.hearsay.net.HearsayRuntime;
 import dev.hearsay.net.NetCluster;
 import dev.hearsay.net.NetMemberlist;
 import dev.hearsay.net.NodeSettings;
+import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
@@ -30,6 +31,7 @@ import dev.hearsay.wire.WireConfig;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -159,6 +161,56 @@ public final class Hearsay {
             tags.clear();
             copy.forEach(this::tag);
             return this;
+        }
+
+        /**
+         * Takes settings from environment variables, which a pod can fill from Kubernetes' downward API. Without this
+         * call, the node reads none of them.
+         *
+         * <ul>
+         *   <li>{@code HEARSAY_NAME}: {@link #name}
+         *   <li>{@code HEARSAY_ADVERTISE}: {@link #advertise}, as {@code host} or {@code host:port}
+         *   <li>{@code HEARSAY_SEEDS}: {@link #seeds}, separated by commas
+         *   <li>{@code HEARSAY_LABEL}: the {@linkplain WireConfig.Builder#label label}
+         *   <li>{@code HEARSAY_ENCRYPT}: {@link #encrypt}
+         *   <li>{@code HEARSAY_TAGS_ZONE}: the {@link #tag} {@code zone}, and likewise for other tags
+         * </ul>
+         *
+         * <p>Variables override earlier calls, and later calls override them. Call {@link #wire} first: it replaces key
+         * and label. An absent or empty variable changes nothing, but an empty key is refused.
+         *
+         * @param variables usually {@link System#getenv()}
+         * @throws IllegalArgumentException if an address, the label or the key is malformed; the message names the variable
+         */
+        public Builder environment(Map<String, String> variables) {
+            for (EnvironmentVariable variable :
+                    EnvironmentVariable.in(requireNonNull(variables, "variables is null"))) {
+                try {
+                    take(variable);
+                } catch (IllegalArgumentException e) {
+                    throw new IllegalArgumentException(variable.name() + ": " + e.getMessage(), e);
+                }
+            }
+            return this;
+        }
+
+        private Builder take(EnvironmentVariable variable) {
+            String value = variable.value();
+            return switch (variable.kind()) {
+                case NAME -> name(value);
+                case ADVERTISE -> {
+                    Seed address = Seed.parse(value, settings.advertisePort);
+                    yield advertise(address.host(), address.port());
+                }
+                case SEEDS ->
+                    seeds(Arrays.stream(value.split(","))
+                            .map(String::strip)
+                            .filter(seed -> !seed.isEmpty())
+                            .toArray(String[]::new));
+                case LABEL -> wire(settings.wire.toBuilder().label(value).build());
+                case ENCRYPT -> encrypt(value);
+                case TAGS -> tag(variable.tag(), value);
+            };
         }
 
         /** Intervals, timeouts and limits of the protocol. Default {@link Config#lan()}. */

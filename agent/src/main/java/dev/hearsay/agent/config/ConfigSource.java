@@ -1,6 +1,7 @@
 package dev.hearsay.agent.config;
 
 import dev.hearsay.agent.service.ConfiguredServices;
+import dev.hearsay.net.host.EnvironmentVariable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -15,12 +16,13 @@ import java.util.stream.Stream;
 /**
  * Where an agent's settings come from: files, and flags on top. Can be read again, for a reload.
  *
- * <p>Order: the defaults, the files as they are named on the command line, the flags. A path that is a directory stands for
+ * <p>Order: the defaults, the environment if a flag asks for it, the files as they are named, the flags. A path that is a directory stands for
  * the files in it that end in {@code .json}, {@code .yaml} or {@code .yml}, by name.
  */
 public final class ConfigSource {
     private final List<String> paths;
     private final Map<Setting, List<String>> flags;
+    private final Map<String, String> environment;
 
     /**
      * What a command line says.
@@ -29,6 +31,11 @@ public final class ConfigSource {
      * @param flags the texts behind each flag, in order; for a switch "true" or "false"
      */
     public ConfigSource(List<String> paths, Map<Setting, List<String>> flags) {
+        this(paths, flags, System.getenv());
+    }
+
+    ConfigSource(List<String> paths, Map<Setting, List<String>> flags, Map<String, String> environment) {
+        this.environment = environment;
         this.paths = List.copyOf(paths);
         this.flags = flags.isEmpty() ? Map.of() : new EnumMap<>(flags);
     }
@@ -64,6 +71,13 @@ public final class ConfigSource {
     private SettingsBuilder collect() throws ConfigException {
         Mistakes mistakes = new Mistakes();
         SettingsBuilder settings = new SettingsBuilder(mistakes);
+        for (RawValue variable : variables()) {
+            if (variable.text().isEmpty()) {
+                mistakes.add(variable.invalid("it is empty: give it a value, or remove it"));
+            } else {
+                settings.take(variable);
+            }
+        }
         for (String path : paths) {
             try {
                 for (Path file : files(path)) {
@@ -75,6 +89,16 @@ public final class ConfigSource {
         }
         flags.forEach((setting, texts) -> settings.take(RawValue.flag(setting, texts)));
         return settings;
+    }
+
+    private List<RawValue> variables() {
+        List<String> wanted = flags.get(Setting.ENVIRONMENT);
+        if (wanted == null || !RawValue.flag(Setting.ENVIRONMENT, wanted).on()) {
+            return List.of();
+        }
+        return EnvironmentVariable.in(environment).stream()
+                .map(RawValue::variable)
+                .toList();
     }
 
     /** The file, or those in the directory. */

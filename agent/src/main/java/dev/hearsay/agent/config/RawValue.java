@@ -3,6 +3,7 @@ package dev.hearsay.agent.config;
 import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.core.membership.AllowList;
+import dev.hearsay.net.host.EnvironmentVariable;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param setting which one
  * @param name what it was called there: a flag as {@code -bind}, a key as {@code bind}
- * @param where the file and the line, as {@code "agent.json, line 3"}; empty for the command line
+ * @param where the file and the line, as {@code "agent.json, line 3"}; empty for the command line and the environment
  * @param texts the value: one text, or a list
  * @param pairs the value of one with names; empty for others
  * @param definition a service or a check, parsed; null for other kinds
@@ -36,12 +37,26 @@ record RawValue(
         return new RawValue(setting, setting.flag(), "", texts, Map.of(), null);
     }
 
+    /** A variable of the environment. It is read as the flag is. */
+    static RawValue variable(EnvironmentVariable variable) {
+        Setting setting = switch (variable.kind()) {
+            case NAME -> Setting.NODE;
+            case ADVERTISE -> Setting.ADVERTISE;
+            case SEEDS -> Setting.RETRY_JOIN;
+            case LABEL -> Setting.LABEL;
+            case ENCRYPT -> Setting.ENCRYPT;
+            case TAGS -> Setting.TAGS;
+        };
+        String text = setting == Setting.TAGS ? variable.tag() + "=" + variable.value() : variable.value();
+        return new RawValue(setting, variable.name(), "", List.of(text), Map.of(), null);
+    }
+
     /** The value that the setting has when nobody says anything. */
     static RawValue initial(Setting setting) {
         return new RawValue(setting, setting.key(), "", List.of(setting.initial()), Map.of(), null);
     }
 
-    /** Whether a flag gave it. */
+    /** Whether a flag or a variable gave it. */
     boolean byFlag() {
         return where.isEmpty();
     }

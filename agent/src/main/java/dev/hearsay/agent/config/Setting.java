@@ -57,6 +57,11 @@ public enum Setting {
                     "HOST[:PORT]",
                     "Where others reach this member, if not where it listens: an address, or a name looked up once.")
             .example("192.0.2.10:7946")),
+    ENVIRONMENT(onOff("", false)
+            .flag(
+                    "-environment",
+                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_LABEL, HEARSAY_ENCRYPT and "
+                            + "HEARSAY_TAGS_KEY. Files and flags override them.")),
     CONFIG(list("", RawValue::texts)
             .alias("-config-dir")
             .flag(
