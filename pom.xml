@@ -95,6 +95,8 @@
     <commonmark.version>0.27.0</commonmark.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <d3.version>6.6.0</d3.version>
+    <!-- Version 8 needs Jackson 3. -->
+    <fabric8.version>7.4.0</fabric8.version>
     <gson.version>2.13.2</gson.version>
     <h2.version>2.4.240</h2.version>
     <hipparchus.version>4.0.2</hipparchus.version>

@@ -5,6 +5,8 @@
 #   docker run --rm hearsay sim run rack-loss
 #   docker run --rm hearsay agent -probe-addr=0.0.0.0:7475
 #
+# For agents, prefer deploy/image/build: its image has the command "hearsay", with the JVM options that suit them.
+#
 # The build's context is the folder of the repository; only the jar is taken from it.
 FROM eclipse-temurin:17-jre
 # The first process of a container has to collect what event handlers leave in the background. Java does not.

@@ -48,6 +48,8 @@ spec:
         runAsNonRoot: true
         runAsUser: 10001
         fsGroup: 10001
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: sweep
           image: registry.example.com/hearsay:latest
@@ -65,6 +67,10 @@ spec:
               memory: 2Gi
             limits:
               memory: 2Gi
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop: [ALL]
           volumeMounts:
             - name: data
               mountPath: /data

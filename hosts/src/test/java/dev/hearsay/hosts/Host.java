@@ -113,10 +113,15 @@ final class Host implements AutoCloseable {
 
     /** Starts the main method of a class of the tests there, in a JVM of its own. */
     ProcessOnHost start(Class<?> main, String... arguments) throws IOException {
+        return start(java(main, arguments));
+    }
+
+    /** The command that runs such a class. */
+    static List<String> java(Class<?> main, String... arguments) {
         List<String> command = AgentProcess.hearsay(arguments);
         int at = command.size() - arguments.length - 1;
         command.set(at, main.getName());
-        return start(command);
+        return command;
     }
 
     /** Starts an agent with default settings and those flags, and waits until it answers. Its name is the host's. */

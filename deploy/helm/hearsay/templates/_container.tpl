@@ -1,0 +1,81 @@
+{{- define "hearsay.container" -}}
+{{- $name := include "hearsay.name" . -}}
+- name: hearsay
+  image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
+  imagePullPolicy: {{ .Values.image.pullPolicy }}
+  args:
+    - agent
+    - -environment
+    - -probe-addr=0.0.0.0:7475
+    - -leave-on-terminate
+    - -drain={{ int .Values.drainSeconds }}s
+    - -services-file=/data/services
+    {{- if .Values.persistence.enabled }}
+    - -state-file=/data/state
+    {{- end }}
+    {{- if .Values.config }}
+    - -config-dir=/etc/hearsay
+    {{- end }}
+    {{- if .Values.consul.enabled }}
+    - -consul-addr=0.0.0.0:8500
+    - -http-token-file=/run/hearsay/token
+    {{- end }}
+    {{- if .Values.dns.enabled }}
+    - -dns-addr=0.0.0.0:8600
+    {{- end }}
+  env:
+    - name: POD_NAMESPACE
+      valueFrom: {fieldRef: {fieldPath: metadata.namespace}}
+    - name: HEARSAY_NAME
+      valueFrom: {fieldRef: {fieldPath: {{ ternary "spec.nodeName" "metadata.name" (eq .Values.kind "DaemonSet") }}}}
+    - name: HEARSAY_ADVERTISE
+      valueFrom: {fieldRef: {fieldPath: status.podIP}}
+    - name: HEARSAY_TAGS_ZONE
+      valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
+    - name: HEARSAY_SEEDS
+      value: {{ prepend (.Values.seeds | default list) $name | join "," | quote }}
+    - name: HEARSAY_LABEL
+      value: {{ tpl .Values.label . | quote }}
+    {{- if .Values.encrypt.enabled }}
+    - name: HEARSAY_ENCRYPT
+      valueFrom: {secretKeyRef: {name: {{ .Values.encrypt.existingSecret | default $name | quote }}, key: key}}
+    {{- end }}
+    - name: HEARSAY_OPTS
+      value: {{ quote .Values.javaOptions }}
+    {{- with .Values.extraEnv }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  ports:
+    - {name: gossip-udp, protocol: UDP, containerPort: 7946}
+    - {name: gossip-tcp, protocol: TCP, containerPort: 7946}
+    - {name: probes, protocol: TCP, containerPort: 7475}
+    {{- if .Values.consul.enabled }}
+    - {name: consul, protocol: TCP, containerPort: 8500}
+    {{- end }}
+    {{- if .Values.dns.enabled }}
+    - {name: dns-udp, protocol: UDP, containerPort: 8600}
+    - {name: dns-tcp, protocol: TCP, containerPort: 8600}
+    {{- end }}
+  {{- range $probe, $timing := .Values.probes }}
+  {{ $probe }}Probe:
+    httpGet: {path: {{ ternary "/readyz" "/livez" (eq $probe "readiness") }}, port: probes}
+    {{- with $timing }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
+  {{- end }}
+  resources:
+    {{- toYaml .Values.resources | nindent 4 }}
+  securityContext:
+    allowPrivilegeEscalation: false
+    readOnlyRootFilesystem: true
+    capabilities: {drop: [ALL]}
+  volumeMounts:
+    - {name: data, mountPath: /data}
+    - {name: tmp, mountPath: /tmp}
+    {{- if .Values.config }}
+    - {name: config, mountPath: /etc/hearsay, readOnly: true}
+    {{- end }}
+    {{- if .Values.consul.enabled }}
+    - {name: token, mountPath: /run/hearsay, readOnly: true}
+    {{- end }}
+{{- end }}

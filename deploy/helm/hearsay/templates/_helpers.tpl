@@ -1,0 +1,26 @@
+{{/* A StatefulSet's name has at most 52 characters: its pods get a label of that name and a hash. */}}
+{{- define "hearsay.name" -}}
+{{- $usual := ternary .Release.Name (printf "%s-hearsay" .Release.Name) (contains "hearsay" .Release.Name) }}
+{{- $name := .Values.fullnameOverride | default $usual }}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,50}[a-z0-9])?$" $name) }}
+{{- fail (printf "%q cannot name a service: set fullnameOverride to at most 52 of a-z, 0-9 and -, with a letter first" $name) }}
+{{- end }}
+{{- $name }}
+{{- end }}
+
+{{- define "hearsay.selector" -}}
+app.kubernetes.io/name: hearsay
+app.kubernetes.io/instance: {{ quote .Release.Name }}
+{{- end }}
+
+{{- define "hearsay.labels" -}}
+{{ include "hearsay.selector" . }}
+app.kubernetes.io/version: {{ quote .Chart.AppVersion }}
+{{- end }}
+
+{{- define "hearsay.metadata" -}}
+metadata:
+  name: {{ include "hearsay.name" . }}
+  labels:
+    {{- include "hearsay.labels" . | nindent 4 }}
+{{- end }}

@@ -1,0 +1,25 @@
+{{- if or .Values.consul.enabled .Values.dns.enabled -}}
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "hearsay.name" . }}-discovery
+  labels:
+    {{- include "hearsay.labels" . | nindent 4 }}
+spec:
+  # A registration belongs to one agent, so a client must keep reaching that one.
+  {{- if eq .Values.kind "DaemonSet" }}
+  internalTrafficPolicy: Local
+  {{- else }}
+  sessionAffinity: ClientIP
+  {{- end }}
+  selector:
+    {{- include "hearsay.selector" . | nindent 4 }}
+  ports:
+    {{- if .Values.consul.enabled }}
+    - {name: consul, protocol: TCP, port: 8500, targetPort: consul}
+    {{- end }}
+    {{- if .Values.dns.enabled }}
+    - {name: dns-udp, protocol: UDP, port: 53, targetPort: dns-udp}
+    - {name: dns-tcp, protocol: TCP, port: 53, targetPort: dns-tcp}
+    {{- end }}
+{{- end }}

@@ -1,0 +1,13 @@
+apiVersion: v1
+kind: Service
+{{ include "hearsay.metadata" . }}
+spec:
+  # The name resolves to all pods, also those that are not ready: they must find each other first.
+  clusterIP: None
+  publishNotReadyAddresses: true
+  selector:
+    {{- include "hearsay.selector" . | nindent 4 }}
+  ports:
+    - {name: gossip-udp, protocol: UDP, port: 7946, targetPort: gossip-udp}
+    - {name: gossip-tcp, protocol: TCP, port: 7946, targetPort: gossip-tcp}
+    - {name: metrics, protocol: TCP, port: 7475, targetPort: probes}

@@ -1,0 +1,73 @@
+{{- $name := include "hearsay.name" . }}
+{{- if and .Values.persistence.enabled (ne .Values.kind "StatefulSet") }}
+{{- fail "persistence.enabled needs kind=StatefulSet: each agent locks a file of its own" }}
+{{- end }}
+{{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
+{{- with .Values.config }}
+{{- /* A changed configuration starts a rollout. */}}
+{{- $_ := set $annotations "checksum/config" (toJson . | sha256sum) }}
+{{- end -}}
+apiVersion: apps/v1
+kind: {{ .Values.kind }}
+{{ include "hearsay.metadata" . }}
+spec:
+  {{- if ne .Values.kind "DaemonSet" }}
+  replicas: {{ int .Values.replicas }}
+  {{- end }}
+  {{- if eq .Values.kind "StatefulSet" }}
+  serviceName: {{ $name }}
+  podManagementPolicy: Parallel
+  {{- end }}
+  minReadySeconds: {{ int .Values.minReadySeconds }}
+  selector:
+    matchLabels:
+      {{- include "hearsay.selector" . | nindent 6 }}
+  template:
+    metadata:
+      labels:
+        {{- include "hearsay.labels" . | nindent 8 }}
+        {{- with .Values.podLabels }}
+        {{- toYaml . | nindent 8 }}
+        {{- end }}
+      {{- with $annotations }}
+      annotations:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+    spec:
+      # Covers the drain, the leave (at most 11s) and the end of the process.
+      terminationGracePeriodSeconds: {{ add .Values.drainSeconds 25 }}
+      automountServiceAccountToken: false
+      enableServiceLinks: false
+      securityContext:
+        {{- toYaml .Values.podSecurityContext | nindent 8 }}
+      {{- range list "imagePullSecrets" "affinity" "nodeSelector" "tolerations" "topologySpreadConstraints" "priorityClassName" }}
+      {{- if get $.Values . }}
+      {{- pick $.Values . | toYaml | nindent 6 }}
+      {{- end }}
+      {{- end }}
+      containers:
+        {{- include "hearsay.container" . | nindent 8 }}
+      volumes:
+        - {name: tmp, emptyDir: {}}
+        {{- if not .Values.persistence.enabled }}
+        - {name: data, emptyDir: {}}
+        {{- end }}
+        {{- if .Values.config }}
+        - {name: config, configMap: {name: {{ $name }}}}
+        {{- end }}
+        {{- if .Values.consul.enabled }}
+        - name: token
+          secret:
+            secretName: {{ .Values.consul.existingSecret | default $name | quote }}
+            items: [{key: token, path: token}]
+        {{- end }}
+  {{- if .Values.persistence.enabled }}
+  volumeClaimTemplates:
+    - metadata: {name: data}
+      spec:
+        accessModes: [ReadWriteOnce]
+        {{- with .Values.persistence.storageClass }}
+        storageClassName: {{ quote . }}
+        {{- end }}
+        resources: {requests: {storage: {{ quote .Values.persistence.size }}}}
+  {{- end }}

@@ -1,0 +1,86 @@
+# Deployment, StatefulSet (stable names, persistence) or DaemonSet (one agent on each node).
+kind: StatefulSet
+# A DaemonSet has no replicas.
+replicas: 3
+# The name of the workload and its headless service. Default: the release's name, with "-hearsay" unless it contains that.
+fullnameOverride: ""
+
+image:
+  # No image is published. Build one with deploy/image/build, and name your registry here.
+  repository: registry.example.com/hearsay
+  # Default: the chart's appVersion.
+  tag: ""
+  pullPolicy: IfNotPresent
+imagePullSecrets: []
+
+encrypt:
+  enabled: true
+  # A secret whose entry "key" has the output of "hearsay keygen". Default: the workload's name.
+  existingSecret: ""
+# Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
+label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
+# Members to join besides this release's pods.
+seeds: []
+# Further settings, as in an agent's configuration file. They go into a ConfigMap, so keep secrets out.
+config: {}
+
+# Consul's HTTP API, on port 8500 of the service NAME-discovery.
+consul:
+  enabled: false
+  # A secret whose entry "token" has 16 to 1,024 characters. Default: the workload's name.
+  existingSecret: ""
+# DNS, on port 53 of that service.
+dns:
+  enabled: false
+
+# Keeps shared state and registered services on a volume. Needs a StatefulSet.
+persistence:
+  enabled: false
+  size: 1Gi
+  # Default: the cluster's default class.
+  storageClass: ""
+
+# How long a pod keeps answering after TERM. Its grace period is 25 seconds longer.
+drainSeconds: 5
+# A pod is ready even if it is alone. This pause lets it join and fetch shared state before a rollout continues.
+minReadySeconds: 10
+probes:
+  startup: {periodSeconds: 1, failureThreshold: 120}
+  liveness: {periodSeconds: 10, failureThreshold: 6}
+  readiness: {periodSeconds: 5}
+# No CPU limit: a throttled member answers late, and others suspect it.
+resources:
+  requests: {cpu: 100m, memory: 256Mi}
+  limits: {memory: 512Mi}
+javaOptions: -XX:MaxRAMPercentage=70
+
+# A DaemonSet gets no budget, because draining a node does not evict its pods.
+podDisruptionBudget:
+  enabled: true
+  maxUnavailable: 1
+# Needs the Prometheus operator.
+serviceMonitor:
+  enabled: false
+  labels: {}
+# Admits gossip only from this release's pods and from "members".
+networkPolicy:
+  enabled: false
+  members: []
+  # Who may use metrics, Consul's API and DNS. Default: all pods of the namespace.
+  clients:
+    - podSelector: {}
+
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  seccompProfile: {type: RuntimeDefault}
+extraEnv: []
+podAnnotations: {}
+podLabels: {}
+affinity: {}
+nodeSelector: {}
+tolerations: []
+topologySpreadConstraints: []
+priorityClassName: ""

@@ -1,0 +1,2 @@
+# Three agents that keep nothing on disk.
+kind: Deployment

@@ -1,0 +1,3 @@
+# Three agents whose shared state outlives all pods.
+kind: StatefulSet
+persistence: {enabled: true}

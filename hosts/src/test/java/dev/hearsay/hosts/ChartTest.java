@@ -1,0 +1,208 @@
+package dev.hearsay.hosts;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
+
+import com.fasterxml.jackson.core.JacksonException;
+import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.ConfigSource;
+import dev.hearsay.agent.config.Setting;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerPort;
+import io.fabric8.kubernetes.api.model.HTTPGetAction;
+import io.fabric8.kubernetes.api.model.IntOrString;
+import io.fabric8.kubernetes.api.model.Probe;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Helm chart, and the plain manifests that are rendered from it. */
+@Execution(ExecutionMode.CONCURRENT)
+class ChartTest {
+    private static final String CHART = "../deploy/helm/hearsay";
+    private static final String ALL_VALUES = "--values=src/test/resources/all-values.yaml";
+
+    @BeforeAll
+    static void needsHelm() throws InterruptedException {
+        try {
+            Commands.run("sh", "-c", "command -v helm");
+        } catch (IOException e) {
+            System.err.println("""
+
+                    ****************************************************************************
+                    *  SKIPPED: the tests of the Helm chart, because 'helm' is not installed.  *
+                    *  The chart and the plain manifests are NOT checked by this build.        *
+                    ****************************************************************************
+                    """);
+            abort("no helm");
+        }
+    }
+
+    private static Manifest template(String values) throws IOException, InterruptedException {
+        // A name that YAML reads as a boolean wherever a template forgets to quote it.
+        return Manifest.parse(Commands.run("helm", "template", "true", CHART, "--kube-version=1.26.0", values));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--set=kind=StatefulSet",
+                "--set=kind=Deployment,encrypt.enabled=false,label=",
+                "--values=../deploy/helm/values/discovery.yaml",
+                ALL_VALUES
+            })
+    void the_chart_passes_lint_and_its_parts_fit(String values) throws Exception {
+        Commands.run("helm", "lint", "--strict", CHART, values);
+        Manifest manifest = template(values);
+
+        assertServicesLeadToPods(manifest);
+        assertProbesReachTheAgent(manifest.container());
+        assertTimeToDrainAndLeave(manifest);
+    }
+
+    private static void assertServicesLeadToPods(Manifest manifest) {
+        Service headless = manifest.headlessService();
+        assertTrue(headless.getSpec().getPublishNotReadyAddresses());
+        assertEquals(
+                headless.getMetadata().getName(),
+                variable(manifest, "HEARSAY_SEEDS").split(",")[0]);
+        for (StatefulSet set : manifest.all(StatefulSet.class)) {
+            assertEquals(headless.getMetadata().getName(), set.getSpec().getServiceName());
+            assertEquals("Parallel", set.getSpec().getPodManagementPolicy());
+        }
+        Map<String, String> labels = manifest.pod().getMetadata().getLabels();
+        for (Service service : manifest.all(Service.class)) {
+            service.getSpec().getSelector().forEach((key, value) -> assertEquals(value, labels.get(key)));
+            for (ServicePort port : service.getSpec().getPorts()) {
+                ContainerPort target = port(manifest.container(), port.getTargetPort());
+                assertEquals(port.getProtocol(), target.getProtocol());
+            }
+        }
+    }
+
+    private static void assertProbesReachTheAgent(Container container) {
+        List<HTTPGetAction> probes = Stream.of(
+                        container.getStartupProbe(), container.getLivenessProbe(), container.getReadinessProbe())
+                .map(Probe::getHttpGet)
+                .toList();
+        assertEquals(
+                List.of("/livez", "/livez", "/readyz"),
+                probes.stream().map(HTTPGetAction::getPath).toList());
+        for (HTTPGetAction probe : probes) {
+            assertEquals(
+                    "0.0.0.0:" + port(container, probe.getPort()).getContainerPort(), flag(container, "-probe-addr="));
+        }
+    }
+
+    private static void assertTimeToDrainAndLeave(Manifest manifest) throws Exception {
+        List<String> drain = List.of(flag(manifest.container(), "-drain="));
+        AgentSettings settings = new ConfigSource(List.of(), Map.of(Setting.DRAIN, drain)).read();
+        Duration leave =
+                settings.time(Setting.BROADCAST_TIMEOUT).multipliedBy(2).plusSeconds(1);
+        long needed = settings.time(Setting.DRAIN).plus(leave).plusSeconds(10).toSeconds();
+        assertTrue(needed < manifest.pod().getSpec().getTerminationGracePeriodSeconds(), needed + " s");
+    }
+
+    @Test
+    void values_reach_the_agent_as_they_were_written(@TempDir Path folder) throws Exception {
+        Manifest manifest = template(ALL_VALUES);
+        String config = manifest.all(ConfigMap.class).get(0).getData().get("agent.json");
+        Files.writeString(folder.resolve("agent.json"), config);
+        AgentSettings settings = new ConfigSource(List.of(folder.toString()), Map.of()).read();
+
+        assertEquals(134_217_728, settings.state().maxBytes());
+        assertEquals(Map.of("role", "yes"), settings.tags());
+        assertEquals("a: b # c", variable(manifest, "HEARSAY_LABEL"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "replica=3 | replica",
+                "kind=Job | DaemonSet",
+                "kind=Deployment,persistence.enabled=true | needs kind=StatefulSet",
+                "config.drain=1m | use the value drainSeconds",
+                "fullnameOverride=a.b | cannot name a service"
+            })
+    void a_wrong_value_is_refused(String values, String advice) {
+        String message = assertThrows(IOException.class, () -> template("--set=" + values))
+                .getMessage();
+        assertTrue(message.substring(message.indexOf("Error:")).contains(advice), message);
+    }
+
+    @Test
+    void the_plain_manifests_are_what_the_chart_renders(@TempDir Path folder) throws Exception {
+        Commands.run("../deploy/helm/render", folder.toString());
+        Files.copy(Manifest.PLAIN.resolve("sweep-job.yaml"), folder.resolve("sweep-job.yaml"));
+
+        assertEquals(manifests(folder), manifests(Manifest.PLAIN), "run deploy/helm/render");
+    }
+
+    @Test
+    void the_chart_has_the_version_of_the_project() throws Exception {
+        String version = Files.readString(Path.of("..", "pom.xml")).split("</?revision>")[1];
+        List<String> expected = List.of("version: " + version, "appVersion: " + version);
+        assertTrue(
+                Files.readAllLines(Path.of(CHART, "Chart.yaml")).containsAll(expected), "Chart.yaml needs " + expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clusterIp: None", "selector: {a: 1}", "ports: [{port: '1'}]", "type: a, type: b"})
+    void a_mistake_in_a_manifest_would_be_noticed(String spec) {
+        assertThrows(
+                JacksonException.class, () -> Manifest.parse("{apiVersion: v1, kind: Service, spec: {" + spec + "}}"));
+    }
+
+    private static Map<Path, Manifest> manifests(Path folder) throws IOException {
+        Map<Path, Manifest> all = new TreeMap<>();
+        try (Stream<Path> files = Files.list(folder)) {
+            for (Path file : files.toList()) {
+                all.put(file.getFileName(), Manifest.parse(Files.readString(file)));
+            }
+        }
+        return all;
+    }
+
+    private static ContainerPort port(Container container, IntOrString name) {
+        return container.getPorts().stream()
+                .filter(port -> port.getName().equals(name.getStrVal()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String flag(Container container, String prefix) {
+        return container.getArgs().stream()
+                .filter(flag -> flag.startsWith(prefix))
+                .findFirst()
+                .orElseThrow()
+                .substring(prefix.length());
+    }
+
+    private static String variable(Manifest manifest, String name) {
+        return manifest.container().getEnv().stream()
+                .filter(variable -> variable.getName().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .getValue();
+    }
+}
