@@ -31,7 +31,7 @@ class ReleaseTest {
             List.of("name", "description", "url", "licenses", "developers", "scm", "groupId", "artifactId", "version");
 
     private static final Pattern HEARSAY_VERSION = Pattern.compile(
-            "<artifactId>hearsay(?!-example)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
+            "<artifactId>hearsay(?!-example|-clients)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
 
     /** {@code ... (io.netty:netty-common:4.2.20.Final - https://netty.io)} */
     private static final Pattern THIRD_PARTY = Pattern.compile("\\(([\\w.-]+:[\\w.-]+:[\\w.-]+) - [^)]*\\)");
