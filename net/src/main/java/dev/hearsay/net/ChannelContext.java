@@ -1,8 +1,17 @@
 package dev.hearsay.net;
 
+import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.api.node.Mismatch;
 import dev.hearsay.api.node.Traffic;
+import dev.hearsay.core.Address;
+import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.StreamCodec;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelOption;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 
 /**
  * What a node's packets and streams share.
@@ -12,6 +21,28 @@ import dev.hearsay.wire.StreamCodec;
  * @param streams makes bytes of what goes over streams
  * @param traffic where they count
  * @param mismatch explains what cannot be understood
+ * @param drops counts it
  */
 record ChannelContext(
-        NodeDriver driver, NodeResources resources, StreamCodec streams, Traffic traffic, Mismatch mismatch) {}
+        NodeDriver driver,
+        NodeResources resources,
+        StreamCodec streams,
+        Traffic traffic,
+        Mismatch mismatch,
+        DropCounters drops) {
+    /** Opens a TCP connection from the node's own address. The caller limits the time. */
+    ChannelFuture connect(Address to, ChannelHandler handler, boolean keepAlive) {
+        Bootstrap bootstrap = new Bootstrap()
+                .group(resources.lane().loop())
+                .channel(HearsayRuntime.TRANSPORT.streamType())
+                .option(ChannelOption.TCP_NODELAY, true)
+                .option(ChannelOption.SO_KEEPALIVE, keepAlive)
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
+                .handler(handler);
+        InetAddress local = resources.sockets().local().getAddress();
+        InetSocketAddress remote = Endpoints.toSocket(to);
+        return local.isAnyLocalAddress()
+                ? bootstrap.connect(remote)
+                : bootstrap.connect(remote, new InetSocketAddress(local, 0));
+    }
+}

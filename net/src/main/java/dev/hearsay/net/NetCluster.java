@@ -168,7 +168,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final Connection dial(Address to, Connection.Listener listener) {
-        throw new UnsupportedOperationException("no links over sockets");
+        return driver.dial(to, listener);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.hearsay.api.node.PendingJoins;
 import dev.hearsay.api.node.PublishedView;
 import dev.hearsay.api.node.Traffic;
 import dev.hearsay.api.node.WatchedTable;
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Load;
@@ -73,6 +74,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final WatchedTable table;
     private final Node node;
     private final Traffic traffic = new Traffic();
+    private final ChannelContext channels;
     private final PacketChannel packets;
     private final StreamClient client;
     private final StreamServer server;
@@ -120,8 +122,8 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.pauses = resources.lane().pauses();
         this.timers = new TimerQueue(node::isStale);
         this.alarm = new Alarm(loop, this::onAlarm);
-        ChannelContext channels =
-                new ChannelContext(this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(name));
+        this.channels = new ChannelContext(
+                this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(name), drops);
         this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
         this.client = new StreamClient(channels, joins);
         this.server = new StreamServer(channels, client);
@@ -297,6 +299,14 @@ final class NodeDriver implements NodeLoop, Outbox {
             joins.inspect(join, node.self(), reply);
             node.onStreamReply(stream, reply, now, out);
         });
+    }
+
+    Connection dial(Address to, Connection.Listener listener) {
+        return LinkChannel.dial(channels, to, listener);
+    }
+
+    Connection.Listener onLink(Connection connection) {
+        return host.onLink(connection);
     }
 
     /** A held stream, whoever opened it, has ended, and not by this node. */

@@ -1,6 +1,5 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.api.node.Mismatch;
 import dev.hearsay.api.node.PendingJoins;
 import dev.hearsay.api.node.PublishedView;
@@ -11,21 +10,17 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.net.ConnectException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,7 +44,7 @@ final class StreamClient {
     private final EventLoop loop;
     private final PushPullQueue pushPulls;
     private final long timeoutNanos;
-    private final @Nullable InetSocketAddress source;
+    private final ChannelContext channels;
     private final StreamCodec codec;
     private final Traffic traffic;
     private final Map<Long, Exchange> open = new HashMap<>();
@@ -59,13 +54,12 @@ final class StreamClient {
 
     StreamClient(ChannelContext context, PendingJoins joins) {
         NodeResources resources = context.resources();
-        InetAddress local = resources.sockets().local().getAddress();
+        this.channels = context;
         this.driver = context.driver();
         this.joins = joins;
         this.loop = resources.lane().loop();
         this.pushPulls = resources.lane().pushPulls();
         this.timeoutNanos = resources.settings().config.streamTimeoutNanos();
-        this.source = local.isAnyLocalAddress() ? null : new InetSocketAddress(local, 0);
         this.codec = context.streams();
         this.traffic = context.traffic();
     }
@@ -163,15 +157,7 @@ final class StreamClient {
 
         void begin() {
             deadline = loop.schedule(this::timedOut, timeoutNanos, TimeUnit.NANOSECONDS);
-            Bootstrap bootstrap = new Bootstrap()
-                    .group(loop)
-                    .channel(HearsayRuntime.TRANSPORT.streamType())
-                    .option(ChannelOption.TCP_NODELAY, true)
-                    .option(ChannelOption.SO_KEEPALIVE, request.holds())
-                    .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0)
-                    .handler(this);
-            InetSocketAddress remote = Endpoints.toSocket(to);
-            ChannelFuture connecting = source == null ? bootstrap.connect(remote) : bootstrap.connect(remote, source);
+            ChannelFuture connecting = channels.connect(to, this, request.holds());
             channel = connecting.channel();
             connecting.addListener((ChannelFutureListener) this::connected);
         }

@@ -1,7 +1,9 @@
 package dev.hearsay.net;
 
+import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.api.node.Mismatch;
 import dev.hearsay.api.node.Traffic;
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
@@ -22,6 +24,8 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.PromiseCombiner;
 import io.netty.util.concurrent.ScheduledFuture;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,6 +62,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
     private static final Logger log = LoggerFactory.getLogger(StreamServer.class);
 
+    private final ChannelContext channels;
     private final NodeDriver driver;
     private final StreamClient own;
     private final BoundSocket socket;
@@ -91,6 +96,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
      */
     StreamServer(ChannelContext context, StreamClient own) {
         this.driver = context.driver();
+        this.channels = context;
         this.own = own;
         this.socket = context.resources().sockets().tcp();
         this.timeoutNanos = context.resources().settings().config.streamTimeoutNanos();
@@ -144,6 +150,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         traffic.count(Traffic.Kind.STREAMS_IN);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
+        LinkChannel.sizeReads(channel);
         channel.pipeline().addLast(exchange);
         listening.eventLoop().register(channel).addListener(registered -> {
             if (!registered.isSuccess()) {
@@ -236,6 +243,11 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         Exchange(long stream, Channel channel) {
             this.stream = stream;
             this.channel = channel;
+            if (driver.wire().serf()
+                    && channel.remoteAddress() instanceof InetSocketAddress peer
+                    && channels.resources().settings().rules.reaches(Endpoints.toAddress(peer))) {
+                decoder.allowLinks();
+            }
         }
 
         @Override
@@ -264,7 +276,10 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
                 reply(new StreamMessage.Refusal(String.valueOf(e.getMessage())));
                 return;
             }
-            if (request != null) {
+            ByteBuffer link = decoder.link();
+            if (link != null) {
+                LinkChannel.accept(channels, channel, link, this::becomeLink);
+            } else if (request != null) {
                 heard = true;
                 own.recognise(request);
                 driver.turn((node, now, out) -> node.onStreamRequest(stream, request, now, out));
@@ -278,6 +293,12 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
                     channel.close();
                 }
             }
+        }
+
+        private Connection.Listener becomeLink(Connection connection) {
+            channel.pipeline().remove(this);
+            ended();
+            return driver.onLink(connection);
         }
 
         /** From now on this stream is nothing but a connection, whose end is heard. */

@@ -18,6 +18,9 @@ final class Kind {
     static final int REFUSAL = 13;
     static final int LABEL = 0xF4;
 
+    /** Ours, at the start of a stream: it is a link. */
+    static final int LINK = 0x4C;
+
     static final int SERF_LEAVE = 0;
     static final int SERF_JOIN = 1;
     static final int SERF_PUSH_PULL = 2;

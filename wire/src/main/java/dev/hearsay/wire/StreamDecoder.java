@@ -1,6 +1,7 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.StreamMessage;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,7 @@ public final class StreamDecoder {
     /** Whether all of the message is there: what is missing then will not come. */
     private boolean whole;
 
+    private boolean linksAllowed;
     private long received;
     private @Nullable WireException failure;
 
@@ -100,6 +102,20 @@ public final class StreamDecoder {
         }
     }
 
+    /** Lets the stream turn out to be a link, instead of refusing that. */
+    public void allowLinks() {
+        linksAllowed = true;
+    }
+
+    /** After {@link #next}: the bytes behind the label for a {@link LinkCodec}, or null if the stream is no link so far. */
+    public @Nullable ByteBuffer link() {
+        return atLink() ? ByteBuffer.wrap(buffer.array(), buffer.start(), buffer.available()) : null;
+    }
+
+    private boolean atLink() {
+        return linksAllowed && layer == Layer.ENCRYPTION && buffer.available() > 0 && buffer.peek() == Kind.LINK;
+    }
+
     /** Where the decoder stands, for a person: {@code in record 3 of 10, after 512 bytes}. */
     public String progress() {
         String where = switch (layer) {
@@ -117,7 +133,7 @@ public final class StreamDecoder {
         if (layer == Layer.LABEL) {
             unlabel();
         }
-        if (layer == Layer.ENCRYPTION) {
+        if (layer == Layer.ENCRYPTION && !atLink()) {
             decrypt();
         }
         if (layer == Layer.COMPRESSION) {

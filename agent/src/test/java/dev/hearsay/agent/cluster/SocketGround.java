@@ -2,6 +2,7 @@ package dev.hearsay.agent.cluster;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.net.Await;
 import java.time.Duration;
@@ -18,11 +19,16 @@ final class SocketGround implements Ground {
     private final List<Cluster> nodes = new ArrayList<>();
 
     SocketGround(int count, Config config) {
+        this(count, config, MessageConfig.DEFAULTS);
+    }
+
+    SocketGround(int count, Config config, MessageConfig messages) {
         for (int i = 0; i < count; i++) {
             nodes.add(Hearsay.builder()
                     .name("n" + i)
                     .bind("127.0.0.1", 0)
                     .config(config)
+                    .messages(messages)
                     .start());
         }
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.cluster;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -17,7 +18,11 @@ final class VirtualGround implements Ground {
     private final SimulatedClusters clusters;
 
     VirtualGround(int count, Config config) {
-        clusters = SimulatedClusters.of(count).config(config).start();
+        this(count, config, MessageConfig.DEFAULTS);
+    }
+
+    VirtualGround(int count, Config config, MessageConfig messages) {
+        clusters = SimulatedClusters.of(count).config(config).messages(messages).start();
     }
 
     @Override

@@ -316,17 +316,27 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        checkCall(member, type, payload);
         return requests().request(member, type, payload);
     }
 
     @Override
     public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        checkCall(member, type, payload);
         return requests().send(member, type, payload);
     }
 
     @Override
     public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        requireNonNull(type, "type is null");
+        requireNonNull(handler, "handler is null");
         return requests().register(type, handler);
+    }
+
+    private static void checkCall(String member, RequestType<?, ?> type, Object payload) {
+        requireNonNull(member, "member is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
     }
 
     private Requests requests() {

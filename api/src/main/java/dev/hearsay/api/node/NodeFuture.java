@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("NullAway") // The outcome of a CompletableFuture<Void> is null.
 final class NodeFuture<T> extends CompletableFuture<T> {
-    /** Nobody's function hangs on it until it is complete: so the node's loop may complete it. */
+    /** No application's function hangs on it until it is complete: so the node's loop may complete it. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
     private final NodeLoop loop;
@@ -33,6 +33,11 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     /** On the loop: the node knows the outcome; whether nobody else has set one. {@link #publish} follows. */
     boolean settle(@Nullable T value, @Nullable Throwable failure) {
         return failure == null ? outcome.complete(value) : outcome.completeExceptionally(failure);
+    }
+
+    /** For the node's own bookkeeping, which may run on the loop. */
+    CompletableFuture<T> outcome() {
+        return outcome;
     }
 
     /** Runs what hangs on it. */

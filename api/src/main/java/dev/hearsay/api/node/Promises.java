@@ -37,24 +37,25 @@ public final class Promises {
 
     /** A future that a caller waits for; it fails when the node is or becomes closed. */
     <T> CompletableFuture<T> make() {
+        return make(() -> {});
+    }
+
+    /** The same, with an action for when it fails or is cancelled. The action runs on any thread, and must not block. */
+    public <T> CompletableFuture<T> make(Runnable onFailure) {
         CompletableFuture<T> promise = loop.promise();
         long number = last.incrementAndGet();
         made.put(number, promise);
-        var unused = promise.whenComplete((value, failure) -> made.remove(number));
+        CompletableFuture<T> earliest = promise instanceof NodeFuture<T> answer ? answer.outcome() : promise;
+        var unused = earliest.handle((value, failure) -> {
+            if (failure != null) {
+                onFailure.run();
+            }
+            made.remove(number);
+            return null;
+        });
         if (closing.getAsBoolean()) {
             promise.completeExceptionally(closedFailure());
         }
-        return promise;
-    }
-
-    /** The same, with an action for a caller that gives up. The action may also run after other failures. */
-    public <T> CompletableFuture<T> make(Runnable onAbandoned) {
-        CompletableFuture<T> promise = make();
-        var unused = promise.whenComplete((value, failure) -> {
-            if (failure != null) {
-                onAbandoned.run();
-            }
-        });
         return promise;
     }
 

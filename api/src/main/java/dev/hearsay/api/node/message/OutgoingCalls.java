@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,7 @@ final class OutgoingCalls {
         if (bound != null) {
             call.fail(new OverloadedException(member, call + " was not sent: " + bound));
         } else {
+            call.counted.set(true);
             loop.execute(call::send);
         }
         return call.result;
@@ -125,6 +127,7 @@ final class OutgoingCalls {
         final Duration timeout;
         final long deadline;
         final Frame frame;
+        final AtomicBoolean counted = new AtomicBoolean();
         final @Nullable Codec<R> codec;
         final CompletableFuture<R> result;
 
@@ -139,7 +142,10 @@ final class OutgoingCalls {
             this.frame =
                     new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name).frame(body);
             this.codec = codec;
-            this.result = promises.make(() -> loop.execute(this::abandon));
+            this.result = promises.make(() -> {
+                release();
+                loop.execute(this::abandon);
+            });
         }
 
         void send() {
@@ -175,8 +181,15 @@ final class OutgoingCalls {
             }
         }
 
+        /** Any thread: a caller that cancels may send again at once. */
+        void release() {
+            if (counted.getAndSet(false)) {
+                inFlight.release(member, frame.body().length);
+            }
+        }
+
         void end() {
-            inFlight.release(member, frame.body().length);
+            release();
             if (link != null) {
                 link.release();
                 link = null;

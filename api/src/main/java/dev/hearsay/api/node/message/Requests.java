@@ -13,7 +13,7 @@ import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A node's requests and one-way messages: checks the application's calls, and routes frames to the two directions. */
+/** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
 public final class Requests implements Links.Receiver {
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
 
@@ -30,17 +30,17 @@ public final class Requests implements Links.Receiver {
 
     /** See {@link Cluster#request}. Any thread. */
     public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
-        return outgoing.start(member, type, body(member, type, payload), type.reply());
+        return outgoing.start(member, type, encode("payload", type.request(), payload), type.reply());
     }
 
     /** See {@link Cluster#send}. Any thread. */
     public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
-        return outgoing.start(member, type, body(member, type, payload), null);
+        return outgoing.start(member, type, encode("payload", type.request(), payload), null);
     }
 
     /** See {@link Cluster#onRequestAsync}. Any thread. */
     public <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        return incoming.register(requireNonNull(type, "type is null"), requireNonNull(handler, "handler is null"));
+        return incoming.register(type, handler);
     }
 
     /** The node has stopped. */
@@ -78,12 +78,6 @@ public final class Requests implements Links.Receiver {
     public void onDown(Link link, String reason) {
         outgoing.onDown(link, reason);
         incoming.onDown(link);
-    }
-
-    private static <Q> byte[] body(String member, RequestType<Q, ?> type, Q payload) {
-        requireNonNull(member, "member is null");
-        return encode(
-                "payload", requireNonNull(type, "type is null").request(), requireNonNull(payload, "payload is null"));
     }
 
     static <V> byte[] encode(String what, Codec<V> codec, V value) {

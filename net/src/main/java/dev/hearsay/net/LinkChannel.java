@@ -1,0 +1,240 @@
+package dev.hearsay.net;
+
+import dev.hearsay.api.node.message.Connection;
+import dev.hearsay.core.Address;
+import dev.hearsay.wire.LinkCodec;
+import dev.hearsay.wire.WireException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.WriteBufferWaterMark;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A link's TCP connection. Chunks written in one round of the loop share records and one flush. On the loop. */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
+final class LinkChannel extends ChannelInboundHandlerAdapter implements Connection {
+    /** After reading or writing so much, the link lets the loop serve probes and other links. */
+    private static final int ROUND_BYTES = 256 << 10;
+
+    /** Only control chunks for a peer that does not read can exceed this. */
+    private static final int MAX_UNSENT_BYTES = 4 * ROUND_BYTES;
+
+    private static final Logger log = LoggerFactory.getLogger(LinkChannel.class);
+
+    private final ChannelContext node;
+    private final EventLoop loop;
+    private final LinkCodec codec;
+    private final Function<Connection, Listener> acceptor;
+
+    @SuppressWarnings("NullAway.Init") // Set by both factories.
+    private Channel channel;
+
+    private @Nullable Listener listener;
+    private @Nullable ByteBuf record;
+    private int roundBytes;
+    private boolean flushDue;
+    private boolean resumeDue;
+    private boolean closed;
+
+    private LinkChannel(ChannelContext node, boolean opener, Function<Connection, Listener> acceptor) {
+        this.node = node;
+        this.loop = node.resources().lane().loop();
+        this.codec = new LinkCodec(node.driver()::wire, opener);
+        this.acceptor = acceptor;
+    }
+
+    static Connection dial(ChannelContext node, Address to, Listener listener) {
+        LinkChannel link = new LinkChannel(node, true, connection -> listener);
+        link.listener = listener;
+        ChannelFuture connecting = node.connect(to, link, true);
+        link.channel = connecting.channel();
+        connecting.addListener(done -> node.driver().execute(() -> {
+            if (done.isSuccess()) {
+                link.greet();
+            } else {
+                link.fail(describe(done.cause()));
+            }
+        }));
+        return link;
+    }
+
+    /** Reads an accepted stream from here on. The acceptor is asked at the first authentic chunk, so strangers take no link's place. */
+    static void accept(
+            ChannelContext node, Channel channel, ByteBuffer received, Function<Connection, Listener> acceptor) {
+        LinkChannel link = new LinkChannel(node, false, acceptor);
+        link.channel = channel;
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        channel.pipeline().addFirst(link);
+        link.greet();
+        link.read(received);
+    }
+
+    /** Must precede the channel's first read, which fixes how buffers are sized. */
+    static void sizeReads(Channel channel) {
+        channel.config()
+                .setRecvByteBufAllocator(
+                        new AdaptiveRecvByteBufAllocator(512, 2048, ROUND_BYTES).maxMessagesPerRead(4));
+    }
+
+    private void greet() {
+        channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ROUND_BYTES / 2, ROUND_BYTES));
+        channel.writeAndFlush(Unpooled.wrappedBuffer(codec.greeting()));
+    }
+
+    @Override
+    public void channelRegistered(ChannelHandlerContext context) {
+        sizeReads(context.channel());
+    }
+
+    @Override
+    public boolean writable() {
+        return roundBytes < ROUND_BYTES && channel.isWritable();
+    }
+
+    @Override
+    public void write(byte[] prefix, byte[] body, int offset, int length) {
+        int bytes = Integer.BYTES + prefix.length + length;
+        if (record != null && record.writerIndex() + bytes > LinkCodec.MAX_CONTENT_BYTES) {
+            seal();
+        }
+        if (record == null) {
+            record = channel.alloc()
+                    .ioBuffer(LinkCodec.HEADER_BYTES + bytes + LinkCodec.TRAILER_BYTES)
+                    .writerIndex(LinkCodec.HEADER_BYTES);
+        }
+        record.ensureWritable(bytes + LinkCodec.TRAILER_BYTES)
+                .writeInt(prefix.length + length)
+                .writeBytes(prefix)
+                .writeBytes(body, offset, length);
+        roundBytes += bytes;
+        if (!flushDue) {
+            flushDue = true;
+            node.driver().execute(this::flush);
+        }
+    }
+
+    private void seal() {
+        ByteBuf full = record;
+        if (full != null) {
+            record = null;
+            full.writerIndex(codec.seal(full.nioBuffer(0, full.writerIndex() + LinkCodec.TRAILER_BYTES)));
+            channel.write(full);
+        }
+    }
+
+    private void flush() {
+        flushDue = false;
+        seal();
+        channel.flush();
+        if (channel.isActive() && channel.bytesBeforeWritable() > MAX_UNSENT_BYTES) {
+            fail("it does not read");
+        } else if (roundBytes < ROUND_BYTES) {
+            roundBytes = 0;
+        } else {
+            resumeLater();
+        }
+    }
+
+    /** A scheduled task lets the loop read its sockets first. A posted one would not. */
+    private void resumeLater() {
+        if (!closed && !resumeDue && channel.isWritable()) {
+            resumeDue = true;
+            loop.schedule(this::resume, 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void resume() {
+        resumeDue = false;
+        roundBytes = 0;
+        if (listener != null && !closed) {
+            listener.onWritable();
+        }
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        resumeLater();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf bytes = (ByteBuf) message;
+        try {
+            read(bytes.nioBuffer());
+        } finally {
+            bytes.release();
+        }
+    }
+
+    private void read(ByteBuffer bytes) {
+        boolean greeted = codec.greeted();
+        try {
+            codec.feed(bytes, this::deliver);
+        } catch (WireException e) {
+            node.drops().count(e.reason());
+            node.mismatch().onDropped("link", channel.remoteAddress(), e, System.nanoTime());
+            fail(describe(e));
+        }
+        if (!greeted && codec.greeted()) {
+            resume();
+        }
+    }
+
+    private void deliver(ByteBuffer chunk) {
+        if (!closed && !node.driver().stopped()) {
+            if (listener == null) {
+                listener = acceptor.apply(this);
+            }
+            listener.onChunk(chunk);
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        fail("the connection was closed");
+        context.fireChannelInactive();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (!(cause instanceof IOException)) {
+            log.error("the link to {} is broken", channel.remoteAddress(), cause);
+        }
+        fail(describe(cause));
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        // Without a file descriptor the channel never reached the loop.
+        if (channel.isRegistered()) {
+            seal();
+            channel.flush().close();
+        }
+    }
+
+    private void fail(String reason) {
+        if (!closed) {
+            close();
+            if (listener != null) {
+                listener.onClosed(reason);
+            }
+        }
+    }
+
+    private static String describe(Throwable cause) {
+        return cause.getMessage() == null ? cause.toString() : cause.getMessage();
+    }
+}

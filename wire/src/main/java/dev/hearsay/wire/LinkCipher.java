@@ -1,0 +1,84 @@
+package dev.hearsay.wire;
+
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * AES-GCM for one direction of one link. The key is derived from a gossip key and both sides' salts, and the nonce is the record's number. A
+ * record therefore fits only its own place, and heavy traffic does not use up the gossip key's random nonces. Not thread-safe.
+ */
+final class LinkCipher {
+    static final int TAG_BYTES = 16;
+
+    /** A derived key protects 2^20 records, about 64 GiB at most. */
+    private static final int EPOCH_BITS = 20;
+
+    private final byte[] context;
+    private @Nullable Derived current;
+
+    private record Derived(GossipKey from, long epoch, SecretKeySpec key, Cipher aes) {
+        Cipher begin(int mode, long number) throws GeneralSecurityException {
+            aes.init(
+                    mode,
+                    key,
+                    new GCMParameterSpec(
+                            8 * TAG_BYTES,
+                            ByteBuffer.allocate(12).putLong(4, number).array()));
+            return aes;
+        }
+    }
+
+    /** @param context differs for each link and direction */
+    LinkCipher(byte[] context) {
+        this.context = context;
+    }
+
+    byte[] encrypt(GossipKey key, long number, byte[] plain) {
+        try {
+            return derive(key, number).begin(Cipher.ENCRYPT_MODE, number).doFinal(plain);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("AES-GCM cannot encrypt", e);
+        }
+    }
+
+    byte[] decrypt(Keyring keyring, long number, byte[] sealed) throws WireException {
+        List<GossipKey> keys = keyring.keys();
+        int last = current == null ? 0 : Math.max(0, keys.indexOf(current.from()));
+        for (int i = 0; i < keys.size() && sealed.length >= TAG_BYTES; i++) {
+            try {
+                return derive(keys.get((last + i) % keys.size()), number)
+                        .begin(Cipher.DECRYPT_MODE, number)
+                        .doFinal(sealed);
+            } catch (AEADBadTagException e) {
+                // The sender may have switched to the next key.
+            } catch (GeneralSecurityException e) {
+                throw new IllegalStateException("AES-GCM cannot decrypt", e);
+            }
+        }
+        throw new WireException(DropReason.NOT_DECRYPTED, Encryption.NO_KEY_FITS_TEXT);
+    }
+
+    private Derived derive(GossipKey key, long number) throws GeneralSecurityException {
+        long epoch = number >>> EPOCH_BITS;
+        if (current == null || current.epoch() != epoch || !current.from().equals(key)) {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key.secret(), "HmacSHA256"));
+            mac.update(context);
+            byte[] secret =
+                    mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(epoch).array());
+            current = new Derived(
+                    key,
+                    epoch,
+                    new SecretKeySpec(secret, 0, key.secret().length, "AES"),
+                    Cipher.getInstance("AES/GCM/NoPadding"));
+        }
+        return current;
+    }
+}
