@@ -155,6 +155,15 @@ public interface State {
         CompletableFuture<Void> clear();
     }
 
+    /**
+     * Completes once this member has received, for the first time, all that another member had. Reads and look-ups of services show it by
+     * then. That takes a few round trips after a join. Use a timeout: it stays pending while no other member shares state. It fails with
+     * {@link IllegalStateException} when the node closes.
+     */
+    default CompletableFuture<Void> caughtUp() {
+        throw new UnsupportedOperationException("this state cannot tell when it has caught up");
+    }
+
     /** Returns how long the writes of other members took to arrive here. */
     Propagation propagation();
 

@@ -77,6 +77,7 @@ public final class NodeSharedState implements State {
 
     private final @Nullable StateStore store;
     private final DelayHistogram delays = new DelayHistogram();
+    private final CompletableFuture<Void> firstSync = new CompletableFuture<>();
 
     /**
      * Nothing yet; {@link #begin} follows.
@@ -143,6 +144,7 @@ public final class NodeSharedState implements State {
             return true;
         }
         if (event instanceof Event.StateSynced synced) {
+            firstSync.complete(null);
             if (store != null) {
                 store.synced(synced.stamp());
             }
@@ -279,6 +281,15 @@ public final class NodeSharedState implements State {
         self.set(watched);
         watches.add(watched);
         return queue;
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        CompletableFuture<Void> promise = cluster.promise();
+        // In a later turn: the one that brings the entries publishes them only at its end.
+        var unused =
+                firstSync.thenRun(() -> turn(promise, (node, now, out) -> {}, () -> cluster.complete(promise, null)));
+        return promise;
     }
 
     @Override
