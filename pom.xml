@@ -36,6 +36,7 @@
     <module>wire</module>
     <module>api</module>
     <module>net</module>
+    <module>spring-boot-starter</module>
     <module>sim</module>
     <module>cache</module>
     <module>experiment</module>
@@ -54,14 +55,15 @@
     <module>examples/work-claim</module>
     <module>examples/feature-flags</module>
     <module>examples/web-shop</module>
-    <module>examples/spring-boot</module>
+    <module>examples/spring-orders</module>
+    <module>examples/spring-orders/boot-3</module>
     <module>examples/beside-grpc</module>
     <module>bench</module>
     <module>tidy</module>
   </modules>
 
   <properties>
-    <!-- The version of everything. Readers copy it from documents and from examples/spring-boot: tidy's VersionTest names those that have another. -->
+    <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: tidy's VersionTest names those that have another. -->
     <revision>0.2.0-SNAPSHOT</revision>
     <!-- The domain that the group id claims: whoever publishes has to own it, and serves the source there. -->
     <home>https://hearsay.dev</home>
@@ -88,6 +90,7 @@
     <!-- Every version of the project stands here, once: first what the code uses, then what builds it. -->
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9.1</asm.version>
+    <assertj.version>3.27.7</assertj.version>
     <async-profiler.version>4.6</async-profiler.version>
     <awaitility.version>4.4.0</awaitility.version>
     <axe-core.version>4.11.0</axe-core.version>
@@ -126,8 +129,10 @@
     <spark.version>4.0.1</spark.version>
     <!-- What that release of Spark has. -->
     <spark.netty.version>4.1.118.Final</spark.netty.version>
+    <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot.newer.version>4.2.0</spring-boot.newer.version>
+    <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
     <teavm.version>0.15.0</teavm.version>
 
     <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
@@ -222,6 +227,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -346,6 +356,11 @@
         <groupId>io.javalin</groupId>
         <artifactId>javalin</artifactId>
         <version>${javalin.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-core</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -891,11 +906,12 @@
         </plugins>
       </build>
     </profile>
-    <!-- For bench/run peers: members of other systems, whose libraries no other build has to fetch. -->
+    <!-- For bench/run peers and spring: members of other systems, whose libraries no other build has to fetch. -->
     <profile>
       <id>peers</id>
       <modules>
         <module>bench/peers</module>
+        <module>bench/eureka</module>
       </modules>
     </profile>
     <!-- Signs what is built, where a key is named: -Dgpg.keyname=... -->

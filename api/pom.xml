@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.service,dev.hearsay.api.node.state</internal.packages>
+    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.metrics,dev.hearsay.api.node.service,dev.hearsay.api.node.state</internal.packages>
   </properties>
 
   <dependencies>
@@ -33,6 +33,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <!-- For ClusterMetrics. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -61,7 +67,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.api</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.api,dev.hearsay.api.service</Public-Packages>
+              <Public-Packages>dev.hearsay.api,dev.hearsay.api.metrics,dev.hearsay.api.service</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>

@@ -58,7 +58,12 @@ final class Direction {
         allowed.put("examples/work-claim", Set.of("core", "wire", "api", "net", "sim"));
         allowed.put("examples/feature-flags", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/web-shop", Set.of("core", "wire", "api", "net"));
-        allowed.put("examples/spring-boot", Set.of("core", "wire", "api", "net"));
+        allowed.put("spring-boot-starter", Set.of("core", "wire", "api", "net"));
+        // Both builds have the same classes, and the later one counts as their home.
+        Set<String> orders =
+                Set.of("core", "wire", "api", "net", "spring-boot-starter", "examples/spring-orders/boot-3");
+        allowed.put("examples/spring-orders", orders);
+        allowed.put("examples/spring-orders/boot-3", orders);
         allowed.put("examples/beside-grpc", Set.of("core", "wire", "api", "net"));
         allowed.put(
                 "bench",

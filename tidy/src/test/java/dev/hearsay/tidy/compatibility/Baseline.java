@@ -19,7 +19,8 @@ final class Baseline {
     static final String FOLDER = "tidy/src/test/resources/compatibility/";
 
     /** The modules with classes that programs may use, by folder. */
-    static final List<String> LIBRARIES = List.of("core", "wire", "api", "net", "sim", "cache", "sim-spark");
+    static final List<String> LIBRARIES =
+            List.of("core", "wire", "api", "net", "sim", "cache", "sim-spark", "spring-boot-starter");
 
     private Baseline() {}
 

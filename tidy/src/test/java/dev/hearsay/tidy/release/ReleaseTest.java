@@ -24,14 +24,21 @@ import org.junit.jupiter.api.Test;
 class ReleaseTest {
     /** Named here, so that one that falls off the list is missed. */
     private static final List<String> ARTIFACTS = List.of(
-            "hearsay-bom", "hearsay-core", "hearsay-wire", "hearsay-api", "hearsay", "hearsay-cache", "hearsay-sim");
+            "hearsay-bom",
+            "hearsay-core",
+            "hearsay-wire",
+            "hearsay-api",
+            "hearsay",
+            "hearsay-cache",
+            "hearsay-sim",
+            "hearsay-spring-boot-starter");
 
     /** What Maven Central asks of each, and readers of its page look for. */
     private static final List<String> ELEMENTS =
             List.of("name", "description", "url", "licenses", "developers", "scm", "groupId", "artifactId", "version");
 
     private static final Pattern HEARSAY_VERSION = Pattern.compile(
-            "<artifactId>hearsay(?!-example|-clients)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
+            "<artifactId>hearsay(?!-example|-bench-|-clients-)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
 
     /** {@code ... (io.netty:netty-common:4.2.20.Final - https://netty.io)} */
     private static final Pattern THIRD_PARTY = Pattern.compile("\\(([\\w.-]+:[\\w.-]+:[\\w.-]+) - [^)]*\\)");

@@ -57,11 +57,11 @@ class StrangerTest {
                 "pom.xml",
                 project(
                         "all",
-                        "<packaging>pom</packaging><modules><module>orders</module><module>boot</module></modules>"));
+                        "<packaging>pom</packaging><modules><module>orders</module><module>boot/boot-3</module></modules>"));
         stranger.write("orders/pom.xml", ordersPom());
         stranger.write("orders/src/main/java/" + snippet.mainClass() + ".java", snippet.program());
-        Path service = repository.root().resolve("examples/spring-boot");
-        stranger.write("boot/pom.xml", Files.readString(service.resolve("pom.xml")));
+        Path service = repository.root().resolve("examples/spring-orders");
+        stranger.write("boot/boot-3/pom.xml", Files.readString(service.resolve("boot-3/pom.xml")));
         copy(service.resolve("src/main"), folder.resolve("boot/src/main"));
         stranger.run(
                 "",
@@ -113,15 +113,17 @@ class StrangerTest {
         for (String java : javas()) {
             List<String> printed = new Stranger(folder)
                     .runUntil(
-                            lines -> lines.stream().anyMatch(line -> line.contains(" Started Orders ")),
+                            lines -> lines.stream().anyMatch(line -> line.contains("Registered service 'gateway'")),
                             List.of(
                                     java,
                                     "-XX:TieredStopAtLevel=1",
                                     "-Dio.netty.noUnsafe=true",
                                     "-jar",
-                                    "boot/target/orders.jar",
+                                    "boot/boot-3/target/orders.jar",
                                     "--server.address=" + ADDRESS,
                                     "--server.port=0",
+                                    "--hearsay.seeds=",
+                                    "--hearsay.drain=0s",
                                     "--hearsay.bind=" + ADDRESS));
             assertEquals(List.of(), warnings(printed), java);
         }

@@ -1,0 +1,39 @@
+package dev.hearsay.examples.orders;
+
+import org.springframework.context.annotation.Profile;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.client.RestClientException;
+
+/** Passes a request on to an instance of the service that its path names. */
+@RestController
+@Profile("gateway")
+class GatewayController {
+    private final RestClient services;
+
+    GatewayController(RestClient.Builder services) {
+        this.services = services.build();
+    }
+
+    @RequestMapping("/{service:orders|stock}/{item}")
+    ResponseEntity<byte[]> forward(HttpMethod method, @PathVariable String service, @PathVariable String item) {
+        return services.method(method)
+                .uri("http://{service}/{item}", service, item)
+                .exchange((request, response) -> ResponseEntity.status(response.getStatusCode())
+                        .headers(headers ->
+                                headers.setContentType(response.getHeaders().getContentType()))
+                        .body(response.getBody().readAllBytes()));
+    }
+
+    @ExceptionHandler(RestClientException.class)
+    ProblemDetail unreachable(RestClientException failure) {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, failure.getMessage());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.hearsay.examples.orders;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.MemberEvent;
+import dev.hearsay.spring.HearsayListener;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.annotation.Profile;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.HttpClientErrorException;
+import org.springframework.web.client.RestClient;
+
+/** Takes orders for the items in stock, and counts them in shared state. */
+@RestController
+@Profile("orders")
+class OrdersController {
+    private static final Logger log = LoggerFactory.getLogger(OrdersController.class);
+
+    private final Cluster cluster;
+    private final RestClient stock;
+
+    OrdersController(Cluster cluster, RestClient.Builder services) {
+        this.cluster = cluster;
+        this.stock = services.clone().baseUrl("http://stock").build();
+    }
+
+    record Receipt(StockController.Item item, long sold, String takenBy) {}
+
+    @PostMapping("/{name}")
+    Receipt order(@PathVariable String name) {
+        StockController.Item item = stock.get().uri("/{name}", name).retrieve().body(StockController.Item.class);
+        return new Receipt(
+                requireNonNull(item, "stock has sent no body"),
+                cluster.state().counter(name).add(1).join(),
+                cluster.self().name());
+    }
+
+    @GetMapping("/{name}")
+    long sold(@PathVariable String name) {
+        return cluster.state().counter(name).value();
+    }
+
+    @ExceptionHandler(HttpClientErrorException.NotFound.class)
+    ResponseEntity<Void> notInStock() {
+        return ResponseEntity.notFound().build();
+    }
+
+    @HearsayListener
+    void onMember(MemberEvent event) {
+        log.info("{} {}", event.kind(), event.member().name());
+    }
+}

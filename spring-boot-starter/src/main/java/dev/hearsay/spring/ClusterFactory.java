@@ -1,0 +1,86 @@
+package dev.hearsay.spring;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.HearsayException;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.wire.WireConfig;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+/** Starts the node that the properties describe. It has no seeds yet: see {@link SeedJoin}. */
+final class ClusterFactory {
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(5);
+
+    private final HearsayProperties properties;
+    private final Environment environment;
+
+    ClusterFactory(HearsayProperties properties, Environment environment) {
+        this.properties = properties;
+        this.environment = environment;
+    }
+
+    Cluster start(List<HearsayCustomizer> customizers) {
+        Hearsay.Builder builder = builder();
+        customizers.forEach(customizer -> customizer.customize(builder));
+        try {
+            return builder.start();
+        } catch (HearsayException | IllegalArgumentException e) {
+            String property = propertyOf(String.valueOf(e.getMessage()));
+            throw property == null ? e : new InvalidPropertyException(property, e.getMessage());
+        }
+    }
+
+    private Hearsay.Builder builder() {
+        Hearsay.Builder builder = Hearsay.builder().leaveOnClose(LEAVE_TIMEOUT).name(defaultName());
+        apply("hearsay.name", properties.name(), builder::name);
+        apply("hearsay.bind", properties.bind(), text -> {
+            HostPort address = HostPort.parse(text, Hearsay.DEFAULT_PORT);
+            return builder.bind(address.host(), address.port());
+        });
+        apply("hearsay.advertise", properties.advertise(), text -> {
+            HostPort address = HostPort.parse(text, 0);
+            return builder.advertise(address.host(), address.port());
+        });
+        apply(
+                "hearsay.label",
+                properties.label(),
+                label -> builder.wire(WireConfig.PLAIN.toBuilder().label(label).build()));
+        if (properties.encrypt() != null && properties.encrypt().isBlank()) {
+            throw new InvalidPropertyException(
+                    "hearsay.encrypt", "the key is empty. Remove the property to gossip without encryption");
+        }
+        apply("hearsay.encrypt", properties.encrypt(), builder::encrypt);
+        apply("hearsay.state.file", properties.state().file(), file -> builder.stateStore(Path.of(file)));
+        properties.tags().forEach(builder::tag);
+        return builder;
+    }
+
+    /** The host's name would not do: several instances may share a host. */
+    private String defaultName() {
+        return environment.getProperty("spring.application.name", "application") + "-"
+                + UUID.randomUUID().toString().substring(0, 8);
+    }
+
+    private static void apply(String property, @Nullable String value, Function<String, Hearsay.Builder> setter) {
+        if (value != null && !value.isBlank()) {
+            InvalidPropertyException.naming(property, () -> setter.apply(value.strip()));
+        }
+    }
+
+    /** Some values fail only at the start. The library's message names the setting then. */
+    private static @Nullable String propertyOf(String message) {
+        if (message.contains("state store")) {
+            return "hearsay.state.file";
+        }
+        Matcher setting = Pattern.compile("^(?:cannot |resolve |the |node )*(name|tags|bind|advertise)")
+                .matcher(message);
+        return setting.find() ? "hearsay." + setting.group(1) : null;
+    }
+}

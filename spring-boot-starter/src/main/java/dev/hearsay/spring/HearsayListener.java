@@ -1,0 +1,25 @@
+package dev.hearsay.spring;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Marks a bean's method that hears what happens in the cluster. The type of its one parameter says what: {@link dev.hearsay.api.MemberEvent},
+ * {@link dev.hearsay.api.UserEvent}, {@link dev.hearsay.api.IncomingQuery} or {@link dev.hearsay.api.StateChange}.
+ *
+ * <p>The method returns {@code void}. For a query it may instead return the answer as {@code String} or {@code byte[]}, or null for no
+ * answer. Any other signature ends the start.
+ *
+ * <p>Each method is a {@linkplain dev.hearsay.api.Cluster#listen listener} of its own: calls come one at a time, in order, and may block.
+ * Exceptions are logged.
+ */
+@Documented
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+public @interface HearsayListener {
+    /** The names of the members, user events, queries or collections to hear of; all if empty. Placeholders are resolved. */
+    String[] value() default {};
+}

@@ -1,0 +1,76 @@
+package dev.hearsay.spring;
+
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.boot.convert.DurationUnit;
+
+/**
+ * The properties under {@code hearsay}. Editors show these descriptions as plain text.
+ *
+ * @param enabled Whether the application runs a node.
+ * @param name Name of the member, unique in the cluster. Defaults to the application's name with a random suffix.
+ * @param bind Address for gossip over UDP and TCP, as host or host:port. Port 0 picks a free one.
+ * @param advertise Address at which other members reach this one, as host or host:port.
+ * @param seeds Addresses or DNS names of other members. The node keeps asking them.
+ * @param tags Tags of the member, at most 512 bytes in all.
+ * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
+ * @param label Label of the cluster. Members with different labels ignore each other.
+ * @param joinTimeout How long the start waits for the seeds and the catalog before it goes on without them.
+ * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
+ */
+@ConfigurationProperties("hearsay")
+record HearsayProperties(
+        @DefaultValue("true") boolean enabled,
+        @Nullable String name,
+        @DefaultValue("0.0.0.0:7946") String bind,
+        @Nullable String advertise,
+        @DefaultValue List<String> seeds,
+        @DefaultValue Map<String, String> tags,
+        @Nullable String encrypt,
+        @Nullable String label,
+
+        @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration joinTimeout,
+
+        @DefaultValue("2s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration drain,
+
+        @DefaultValue Store state,
+        @DefaultValue Registration registration) {
+
+    /**
+     * Where shared state is kept.
+     *
+     * @param file File that keeps shared state across restarts.
+     */
+    record Store(@Nullable String file) {}
+
+    /**
+     * The web server as a service. The prefix is not {@code service}, because Kubernetes sets {@code HEARSAY_SERVICE_PORT}.
+     *
+     * @param enabled Whether to register the application as a service.
+     * @param name Name of the service. Defaults to spring.application.name.
+     * @param address Host that clients call. Defaults to server.address, or the member's address.
+     * @param port Port that clients call. Defaults to the web server's port.
+     * @param tags Tags of the service.
+     * @param metadata Metadata of the service, such as zone or weight.
+     */
+    record Registration(
+            @DefaultValue("true") boolean enabled,
+            @Nullable String name,
+            @Nullable String address,
+            @Nullable Integer port,
+            @DefaultValue List<String> tags,
+            @DefaultValue Map<String, String> metadata) {}
+
+    /** Leaves out the key. */
+    @Override
+    public String toString() {
+        return "HearsayProperties[name=" + name + ", bind=" + bind + ", seeds=" + seeds + "]";
+    }
+}

@@ -1,0 +1,38 @@
+package dev.hearsay.spring;
+
+import java.time.Duration;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A property ends the start. Unlike Boot's own exception, it does not print the value, which may be a key. */
+final class InvalidPropertyException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1L;
+
+    private final String property;
+
+    InvalidPropertyException(String property, @Nullable String reason) {
+        super(property + ": " + reason);
+        this.property = property;
+    }
+
+    String property() {
+        return property;
+    }
+
+    /** Runs a step that uses a property, and names the property if the step refuses it. */
+    static <T> T naming(String property, Supplier<T> step) {
+        try {
+            return step.get();
+        } catch (IllegalArgumentException e) {
+            throw new InvalidPropertyException(property, e.getMessage());
+        }
+    }
+
+    /** Returns a time to wait, if it is plausible. */
+    static Duration requireWait(String property, Duration time) {
+        if (time.isNegative() || time.compareTo(Duration.ofMinutes(10)) > 0) {
+            throw new InvalidPropertyException(property, "must be 0s to 10m. A number without a unit means seconds");
+        }
+        return time;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.hearsay.spring;
+
+import org.springframework.context.SmartLifecycle;
+
+/** A step that runs when the application starts, and is undone when it stops. */
+abstract class LifecycleStep implements SmartLifecycle {
+    /** Before the join, so that listeners hear of every member. */
+    static final int LISTEN = Integer.MIN_VALUE;
+
+    /** Before the web server and message consumers, which may call other services. */
+    static final int JOIN = LISTEN + 1;
+
+    /** Starts after the web server, and stops before its graceful shutdown. */
+    static final int REGISTER = DEFAULT_PHASE;
+
+    private final int phase;
+    private volatile boolean running;
+
+    LifecycleStep(int phase) {
+        this.phase = phase;
+    }
+
+    abstract void onStart();
+
+    abstract void onStop();
+
+    @Override
+    public final void start() {
+        onStart();
+        running = true;
+    }
+
+    @Override
+    public final void stop() {
+        running = false;
+        onStop();
+    }
+
+    @Override
+    public final boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public final int getPhase() {
+        return phase;
+    }
+
+    /** Spring 7 asks this before it pauses a cached test context. A drain at each pause would slow tests down. */
+    public final boolean isPauseable() {
+        return false;
+    }
+}

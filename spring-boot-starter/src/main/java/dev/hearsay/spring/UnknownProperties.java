@@ -1,0 +1,69 @@
+package dev.hearsay.spring;
+
+import java.lang.reflect.RecordComponent;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** Refuses misspelt properties. Boot's {@code ignoreUnknownFields} cannot exempt the cache's prefix, and prints values. */
+final class UnknownProperties {
+    private static final Logger log = LoggerFactory.getLogger(UnknownProperties.class);
+    private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of("hearsay");
+
+    private final Map<ConfigurationPropertyName, Class<?>> known = new TreeMap<>();
+
+    UnknownProperties() {
+        known.put(PREFIX.append("cache"), Map.class);
+        collect(PREFIX, HearsayProperties.class);
+    }
+
+    private void collect(ConfigurationPropertyName prefix, Class<?> type) {
+        for (RecordComponent component : type.getRecordComponents()) {
+            ConfigurationPropertyName name = prefix.append(DataObjectPropertyName.toDashedForm(component.getName()));
+            if (component.getType().isRecord()) {
+                collect(name, component.getType());
+            } else {
+                known.put(name, component.getType());
+            }
+        }
+    }
+
+    void refuse(Environment environment) {
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            // Kubernetes and the agent's command line have variables that begin with HEARSAY_.
+            if (source instanceof IterableConfigurationPropertySource names
+                    && !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
+                names.stream()
+                        .filter(PREFIX::isAncestorOf)
+                        .filter(name -> !isKnown(name))
+                        .forEach(this::refuse);
+            }
+        }
+    }
+
+    private void refuse(ConfigurationPropertyName name) {
+        if (System.getProperty(name.toString()) == null) {
+            throw new InvalidPropertyException(
+                    name.toString(), "there is no such property. Use one of " + known.keySet());
+        }
+        // It may be meant for the simulator's tests in the same JVM.
+        log.warn("The system property {} has no effect on this application", name);
+    }
+
+    private boolean isKnown(ConfigurationPropertyName name) {
+        return known.containsKey(name)
+                || (known.get(name.getParent()) == List.class && name.isNumericIndex(name.getNumberOfElements() - 1))
+                || known.entrySet().stream()
+                        .anyMatch(each ->
+                                each.getValue() == Map.class && each.getKey().isAncestorOf(name));
+    }
+}

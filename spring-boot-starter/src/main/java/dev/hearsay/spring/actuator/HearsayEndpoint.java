@@ -1,0 +1,50 @@
+package dev.hearsay.spring.actuator;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+
+/** {@code /actuator/hearsay}: the cluster as this node sees it. */
+@Endpoint(id = "hearsay")
+public final class HearsayEndpoint {
+    private final Cluster cluster;
+
+    HearsayEndpoint(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    /** The answer, with the instances by the name of their service. */
+    public record View(
+            String self,
+            List<Map<String, Object>> members,
+            Map<String, List<Instance>> services,
+            Map<String, String> stats) {}
+
+    /** An instance, healthy or not. */
+    public record Instance(String member, String address, String status, Map<String, String> metadata) {}
+
+    @ReadOperation
+    public View view() {
+        Map<String, List<Instance>> services = new TreeMap<>();
+        cluster.services().names().forEach(name -> services.put(name, instances(name)));
+        return new View(
+                cluster.self().name(),
+                cluster.members().stream().map(ClusterMember::toMap).toList(),
+                services,
+                cluster.stats());
+    }
+
+    private List<Instance> instances(String service) {
+        return cluster.services().allInstances(service).stream()
+                .map(each -> new Instance(
+                        each.member(),
+                        each.authority(),
+                        each.status().text(),
+                        each.service().meta()))
+                .toList();
+    }
+}

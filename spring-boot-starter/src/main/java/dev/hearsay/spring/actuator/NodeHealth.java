@@ -1,0 +1,23 @@
+package dev.hearsay.spring.actuator;
+
+import dev.hearsay.api.Cluster;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A node is up while it runs. Being alone is a detail: a probe that failed on it would restart healthy instances. */
+record NodeHealth(String status, Map<String, Object> details) {
+    static NodeHealth of(Cluster cluster) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("name", cluster.self().name());
+        if (cluster.closed().isDone()) {
+            return new NodeHealth("DOWN", details);
+        }
+        details.put(
+                "liveMembers",
+                cluster.members().stream()
+                        .filter(member -> member.status().live())
+                        .count());
+        details.put("reach", cluster.stats().getOrDefault("hearsay.reach", "unknown"));
+        return new NodeHealth("UP", details);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.hearsay.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.api.Cluster;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.boot.env.PropertiesPropertySourceLoader;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.core.io.FileSystemResource;
+
+class PropertiesTest {
+    @Test
+    void properties_and_customizers_reach_the_node(@TempDir Path folder) {
+        Contexts.runner()
+                .withPropertyValues(
+                        "hearsay.name=one",
+                        "hearsay.advertise=127.0.0.2:9",
+                        "hearsay.tags.Zone=a",
+                        "hearsay.tags.role=old",
+                        "hearsay.label=shop",
+                        "hearsay.encrypt=AAAAAAAAAAAAAAAAAAAAAA==",
+                        "hearsay.state.file=" + folder.resolve("state.db"),
+                        "hearsay.joinTimeout=1s",
+                        "hearsay.enabled=yes",
+                        "hearsay.registration.tags[0]=v1",
+                        "hearsay.cache.any.thing=1")
+                .withBean(HearsayCustomizer.class, () -> builder -> builder.tag("role", "new"))
+                .run(context -> {
+                    Cluster cluster = context.getBean(Cluster.class);
+                    assertEquals("one", cluster.self().name());
+                    assertThat(cluster.self().address().toString()).endsWith("127.0.0.2:9");
+                    assertEquals(
+                            Map.of("Zone", "a", "role", "new"), cluster.self().tags());
+                    assertEquals("shop", cluster.wire().label().text());
+                    assertThat(cluster.wire().keyring()).isNotNull();
+                    assertThat(folder.resolve("state.db")).exists();
+                });
+    }
+
+    @Test
+    void variables_are_read_and_those_of_kubernetes_do_no_harm() {
+        Map<String, Object> variables =
+                Map.of("HEARSAY_NAME", "pod-7", "HEARSAY_TAGS_ZONE", "b", "HEARSAY_SERVICE_PORT", "7946");
+        Contexts.runner()
+                .withInitializer(context -> context.getEnvironment()
+                        .getPropertySources()
+                        .addFirst(new SystemEnvironmentPropertySource("systemEnvironment", variables)))
+                .run(context -> {
+                    assertEquals("pod-7", context.getBean(Cluster.class).self().name());
+                    assertEquals(
+                            Map.of("zone", "b"),
+                            context.getBean(Cluster.class).self().tags());
+                });
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "name, LONG",
+        "bind, 7946",
+        "bind, 127.0.0.1:70000",
+        "bind, http://localhost",
+        "advertise, 127.0.0.1:x",
+        "seeds, 127.0.0.1:0",
+        "seeds, 7946",
+        "label, LONG",
+        "encrypt, s3cret",
+        "encrypt, ''",
+        "encrypt-key, s3cret",
+        "state.fiel, x",
+        "seeds.first, x",
+        "bind.port, 1",
+        "state.file, target/absent/state.db",
+        "drain, -1s",
+        "drain, 5000",
+        "join-timeout, -1",
+        "registration.port, 0",
+        "registration.name, LONG",
+        "registration.address, a b",
+        "registration.tags, LONG"
+    })
+    void a_wrong_property_ends_the_start_and_is_named(String name, String value) {
+        refused("hearsay." + name + "=" + value.replace("LONG", "x".repeat(2000)), "hearsay." + name);
+    }
+
+    @Test
+    void a_taken_port_and_long_tags_are_named() throws IOException {
+        refused("hearsay.tags.a=" + "x".repeat(600), "hearsay.tags");
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            refused("hearsay.bind=127.0.0.1:" + taken.getLocalPort(), "hearsay.bind");
+        }
+    }
+
+    private static void refused(String property, String named) {
+        Contexts.runner()
+                .withPropertyValues("local.server.port=8080")
+                .withPropertyValues(property)
+                .run(context -> assertThat(context)
+                        .getFailure()
+                        .rootCause()
+                        .hasMessageStartingWith(named + ": ")
+                        .hasMessageNotContaining("s3cret"));
+    }
+
+    @Test
+    void the_report_has_file_and_line(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("my.properties"), "a=b\r\nhearsay.seeds[0]=:1\r\n");
+        StandardEnvironment environment = new StandardEnvironment();
+        environment
+                .getPropertySources()
+                .addFirst(new PropertiesPropertySourceLoader()
+                        .load("file", new FileSystemResource(file))
+                        .get(0));
+        ConfigurationPropertySources.attach(environment);
+
+        FailureAnalysis report = new InvalidPropertyAnalyzer(environment)
+                .analyze(new InvalidPropertyException("hearsay.seeds", "no host"));
+
+        assertThat(report.getAction()).contains("my.properties] - 2:");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"::, ::, 1", "[::1]:2, ::1, 2", "fd00::5, fd00::5, 1", "my-host, my-host, 1", "10.0.0.1:0, 10.0.0.1, 0"
+    })
+    void addresses_have_the_forms_of_seeds(String text, String host, int port) {
+        assertEquals(new HostPort(host, port), HostPort.parse(text, 1));
+    }
+
+    @Test
+    void editors_get_a_description_of_each_property() throws IOException {
+        JsonNode properties = new ObjectMapper()
+                .readTree(new File("target/classes/META-INF/spring-configuration-metadata.json"))
+                .get("properties");
+
+        assertThat(properties.findValuesAsText("name")).contains("hearsay.seeds", "hearsay.state.file");
+        assertThat(properties).allMatch(property -> property.has("description"));
+    }
+}

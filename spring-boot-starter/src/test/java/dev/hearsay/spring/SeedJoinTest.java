@@ -1,0 +1,62 @@
+package dev.hearsay.spring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.core.state.StateConfig;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+/** The join timeout is longer than the timeout of a test, so a start that waits for it fails. */
+class SeedJoinTest {
+    private static ApplicationContextRunner joining(int port) {
+        return Contexts.runner().withPropertyValues("hearsay.join-timeout=10m", "hearsay.seeds=127.0.0.1:" + port);
+    }
+
+    @Test
+    void the_first_look_up_has_the_whole_catalog() {
+        try (Cluster seed = Hearsay.builder().name("seed").bind("127.0.0.1", 0).start()) {
+            for (int i = 1; i <= 200; i++) {
+                seed.services()
+                        .register(Service.of("stock", i).withId("stock-" + i))
+                        .join();
+            }
+            joining(seed.self().address().getPort())
+                    .run(context -> assertEquals(
+                            200,
+                            context.getBean(Cluster.class)
+                                    .services()
+                                    .instances("stock")
+                                    .size()));
+        }
+    }
+
+    @Test
+    void a_seed_without_shared_state_does_not_hold_the_start() {
+        try (Cluster seed = Hearsay.builder()
+                .name("seed")
+                .bind("127.0.0.1", 0)
+                .state(StateConfig.OFF)
+                .start()) {
+            joining(seed.self().address().getPort())
+                    .run(context -> assertEquals(
+                            2, context.getBean(Cluster.class).members().size()));
+        }
+    }
+
+    @Test
+    void the_application_starts_although_its_seed_is_silent() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            joining(silent.getLocalPort())
+                    .withPropertyValues("hearsay.join-timeout=50ms")
+                    .run(context -> assertFalse(
+                            context.getBean(Cluster.class).state().caughtUp().isDone()));
+        }
+    }
+}

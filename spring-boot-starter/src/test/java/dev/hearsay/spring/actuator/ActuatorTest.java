@@ -1,0 +1,65 @@
+package dev.hearsay.spring.actuator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.spring.Contexts;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+
+class ActuatorTest {
+    private final ApplicationContextRunner runner = Contexts.runner(HearsayActuatorAutoConfiguration.class);
+
+    @Test
+    void a_lonely_node_is_up_and_a_stopped_one_is_down() {
+        runner.run(context -> {
+            HealthIndicator indicator = context.getBean(HealthIndicator.class);
+            assertEquals("UP", indicator.health().getStatus().getCode());
+            assertEquals(1L, indicator.health().getDetails().get("liveMembers"));
+
+            context.getBean(Cluster.class).close();
+            context.getBean(Cluster.class).closed().join();
+            assertEquals("DOWN", indicator.health().getStatus().getCode());
+        });
+    }
+
+    @Test
+    void health_can_be_turned_off_and_the_endpoint_needs_exposure() {
+        runner.withPropertyValues("management.health.hearsay.enabled=false")
+                .run(context -> assertThat(context)
+                        .doesNotHaveBean(HealthIndicator.class)
+                        .doesNotHaveBean(HearsayEndpoint.class));
+    }
+
+    @Test
+    void meters_follow_the_node() {
+        runner.run(context -> {
+            MeterRegistry registry = new SimpleMeterRegistry();
+            context.getBean(MeterBinder.class).bindTo(registry);
+            context.getBean(Cluster.class).state().counter("visits").add(1).join();
+            // Micrometer holds the sources of meters weakly.
+            System.gc();
+
+            await("the write is counted")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> registry.get("hearsay.state_writes")
+                                    .functionCounter()
+                                    .count()
+                            == 1);
+            assertEquals(
+                    1,
+                    registry.get("hearsay.members")
+                            .tag("status", "alive")
+                            .gauge()
+                            .value());
+            assertEquals(0, registry.get("hearsay.encrypted").gauge().value());
+        });
+    }
+}

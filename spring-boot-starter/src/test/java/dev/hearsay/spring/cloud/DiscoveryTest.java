@@ -1,0 +1,172 @@
+package dev.hearsay.spring.cloud;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.spring.Contexts;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
+import org.springframework.cloud.commons.util.UtilAutoConfiguration;
+import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfiguration;
+import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import reactor.core.publisher.Flux;
+
+class DiscoveryTest {
+    private static final String BALANCER = "spring.cloud.loadbalancer.";
+
+    private final ApplicationContextRunner runner = Contexts.runner(
+            HearsayDiscoveryAutoConfiguration.class,
+            HearsayLoadBalancerAutoConfiguration.class,
+            CompositeDiscoveryClientAutoConfiguration.class,
+            ReactiveCompositeDiscoveryClientAutoConfiguration.class,
+            SimpleDiscoveryClientAutoConfiguration.class,
+            SimpleReactiveDiscoveryClientAutoConfiguration.class,
+            UtilAutoConfiguration.class,
+            LoadBalancerAutoConfiguration.class,
+            LoadBalancerCacheAutoConfiguration.class);
+
+    private static Services services(ApplicationContext context) {
+        return context.getBean(Cluster.class).services();
+    }
+
+    private static List<Integer> ports(ApplicationContext context) {
+        return context
+                .getBean(LoadBalancerClientFactory.class)
+                .getInstance("stock", ServiceInstanceListSupplier.class)
+                .get()
+                .blockFirst()
+                .stream()
+                .map(ServiceInstance::getPort)
+                .toList();
+    }
+
+    @Test
+    void both_clients_read_the_catalog() {
+        runner.withPropertyValues("hearsay.tags.zone=a").run(context -> {
+            Flux<ServiceInstance> reactive =
+                    context.getBean(ReactiveDiscoveryClient.class).getInstances("stock");
+            services(context)
+                    .register(Service.of("stock", 1)
+                            .withAddress("::1")
+                            .withWeights(3, 1)
+                            .withMeta(Map.of("secure", "true")))
+                    .join();
+
+            ServiceInstance found =
+                    context.getBean(DiscoveryClient.class).getInstances("STOCK").get(0);
+            assertEquals(found, reactive.blockFirst());
+            assertEquals(URI.create("https://[::1]:1"), found.getUri());
+            assertEquals(
+                    URI.create("https://[::1]:1/a"),
+                    LoadBalancerUriTools.reconstructURI(found, URI.create("http://stock/a")));
+            assertEquals(Map.of("zone", "a", "weight", "3", "secure", "true"), found.getMetadata());
+            assertEquals(
+                    List.of("stock"), context.getBean(DiscoveryClient.class).getServices());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                BALANCER + "configurations=default",
+                BALANCER + "configurations=zone-preference",
+                BALANCER + "configurations=weighted",
+                BALANCER + "cache.enabled=true",
+                "spring.cloud.discovery.reactive.enabled=false",
+                "spring.cloud.discovery.blocking.enabled=false"
+            })
+    void the_load_balancer_sees_each_change_at_once(String property) {
+        runner.withPropertyValues(property).run(context -> {
+            assertEquals(List.of(), ports(context));
+            services(context).register(Service.of("stock", 1)).join();
+            assertEquals(List.of(1), ports(context));
+            services(context).beginMaintenance("stock", "").join();
+            assertEquals(List.of(), ports(context));
+        });
+    }
+
+    @Test
+    void other_clients_answer_for_services_outside_the_catalog() {
+        runner.withPropertyValues("spring.cloud.discovery.client.simple.instances.stock[0].uri=http://localhost:7")
+                .run(context -> assertEquals(List.of(7), ports(context)));
+    }
+
+    static class OwnSupplier {
+        @Bean
+        ServiceInstanceListSupplier own(ConfigurableApplicationContext context) {
+            return ServiceInstanceListSupplier.builder()
+                    .withDiscoveryClient()
+                    .withWeighted()
+                    .build(context);
+        }
+    }
+
+    @LoadBalancerClients(defaultConfiguration = OwnSupplier.class)
+    static class OwnDefaults {}
+
+    @Test
+    void a_supplier_of_the_application_wins() {
+        runner.withUserConfiguration(OwnDefaults.class).run(context -> {
+            services(context).register(Service.of("stock", 1)).join();
+            services(context)
+                    .register(Service.of("stock", 2).withId("big").withWeights(2, 1))
+                    .join();
+            assertThat(ports(context)).containsExactlyInAnyOrder(1, 2, 2);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hearsay.enabled=off", "spring.cloud.discovery.enabled=false"})
+    void a_switch_leaves_spring_cloud_as_it_is(String property) {
+        runner.withPropertyValues(property).run(context -> {
+            assertThat(context)
+                    .doesNotHaveBean("hearsayDiscoveryClient")
+                    .doesNotHaveBean("hearsayReactiveDiscoveryClient");
+            assertNull(context.getEnvironment().getProperty(BALANCER + "cache.enabled"));
+        });
+    }
+
+    @Test
+    void gateways_hear_of_a_new_service() {
+        runner.run(context -> {
+            List<Object> events = new CopyOnWriteArrayList<>();
+            context.addApplicationListener(events::add);
+            context.publishEvent(new ApplicationReadyEvent(
+                    new SpringApplication(), new String[0], context.getSourceApplicationContext(), Duration.ZERO));
+            services(context).register(Service.of("stock", 1)).join();
+
+            await("a heartbeat")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> events.stream().anyMatch(HeartbeatEvent.class::isInstance));
+        });
+    }
+}
