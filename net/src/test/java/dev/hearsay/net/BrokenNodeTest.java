@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.node.NodeHost;
+import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import java.net.InetAddress;
@@ -29,6 +30,11 @@ class BrokenNodeTest {
         int port = resources.sockets().local().getPort();
         CompletableFuture<@Nullable Throwable> stopped = new CompletableFuture<>();
         NodeDriver driver = new NodeDriver(resources, new NodeHost() {
+            @Override
+            public Connection.Listener onLink(Connection connection) {
+                throw new AssertionError("no member opens a link here");
+            }
+
             @Override
             public void onEvents(List<Event> events) {}
 
