@@ -1,9 +1,15 @@
 package dev.hearsay.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.net.Await;
 import dev.hearsay.wire.Capability;
 import java.io.IOException;
@@ -11,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,6 +32,21 @@ class SerfInteropTest {
     private static final String OURS = "127.91.17.1";
     private static final String THEIRS = "127.91.17.2";
     private static final String SECOND = "127.91.17.3";
+
+    @Test
+    @NeedsSerf
+    void aRequestToSerfIsRefusedWithTheReason() throws Exception {
+        try (AgentProcess theirs = AgentProcess.startSerf("theirs", THEIRS);
+                Cluster ours = Hearsay.builder().name("ours").bind(OURS, 0).start()) {
+            ours.join(THEIRS + ":7946").join().orThrow();
+            Throwable cause = assertThrows(CompletionException.class, ours.request("theirs", "echo", new byte[1])::join)
+                    .getCause();
+            assertTrue(assertInstanceOf(UnsupportedMemberException.class, cause)
+                    .getMessage()
+                    .contains("as Serf and earlier"));
+            assertFalse(theirs.log().contains("[ERR]"), theirs.log());
+        }
+    }
 
     @Test
     @NeedsSerf

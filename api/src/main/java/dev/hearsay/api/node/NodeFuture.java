@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -25,14 +26,26 @@ final class NodeFuture<T> extends CompletableFuture<T> {
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
     private final NodeLoop loop;
+    private final AtomicReference<Waiter> waiter = new AtomicReference<>(Waiter.NONE);
+
+    private enum Waiter {
+        NONE,
+        WAITS,
+        PUBLISHES
+    }
 
     NodeFuture(NodeLoop loop) {
         this.loop = loop;
     }
 
-    /** On the loop: the node knows the outcome; whether nobody else has set one. {@link #publish} follows. */
+    /**
+     * The node knows the outcome. Returns whether the caller must {@link #publish} it. If no function hangs on the future and a thread waits for
+     * it, that thread does so, which saves waking another.
+     */
     boolean settle(@Nullable T value, @Nullable Throwable failure) {
-        return failure == null ? outcome.complete(value) : outcome.completeExceptionally(failure);
+        boolean delegated = getNumberOfDependents() == 0 && waiter.compareAndSet(Waiter.WAITS, Waiter.PUBLISHES);
+        boolean first = failure == null ? outcome.complete(value) : outcome.completeExceptionally(failure);
+        return first && !delegated;
     }
 
     /** For the node's own bookkeeping, which may run on the loop. */
@@ -59,22 +72,46 @@ final class NodeFuture<T> extends CompletableFuture<T> {
                     + Thread.currentThread().getName()
                     + ", runs the node itself; use whenComplete, or wait on another one");
         }
+        waiter.compareAndSet(Waiter.NONE, Waiter.WAITS);
         return outcome;
+    }
+
+    private void endWait() {
+        if (waiter.getAndSet(Waiter.NONE) == Waiter.PUBLISHES) {
+            // A wait that timed out can get here just before the outcome.
+            outcome.exceptionally(failure -> null).join();
+            publish();
+        }
     }
 
     @Override
     public T join() {
-        return awaited().join();
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.join();
+        } finally {
+            endWait();
+        }
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        return awaited().get();
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.get();
+        } finally {
+            endWait();
+        }
     }
 
     @Override
     public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-        return awaited().get(timeout, unit);
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.get(timeout, unit);
+        } finally {
+            endWait();
+        }
     }
 
     @Override

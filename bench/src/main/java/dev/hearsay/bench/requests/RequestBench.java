@@ -90,6 +90,7 @@ public final class RequestBench {
             addSmall(who, echo);
             addLarge(who, () -> transfer.get().get());
             if (setup == Setup.DEFAULT) {
+                add("requests a second", "one-way", () -> rate(() -> node.send(Responder.NAME, "echo", small)));
                 add("slowest round trip during 16 MiB, us", who, () -> slowest(echo, transfer.get()));
             }
         }

@@ -8,11 +8,10 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.message.LinkCounters.Count;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -28,8 +27,7 @@ final class IncomingCalls {
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
 
-    /** Messages that wait for an earlier one, which is the first. */
-    private final Map<Sequence, Deque<Call<?, ?>>> sequences = new HashMap<>();
+    private final Map<Sequence, SerialQueue> sequences = new HashMap<>();
 
     private record Key(Link link, long id) {}
 
@@ -73,13 +71,18 @@ final class IncomingCalls {
         Call<?, ?> call = new Call<>(key, handler, body, sequence);
         unanswered.put(key, call);
         if (sequence != null) {
-            Deque<Call<?, ?>> waiting = sequences.computeIfAbsent(sequence, first -> new ArrayDeque<>());
-            waiting.add(call);
-            if (waiting.size() > 1) {
-                return;
-            }
+            sequences.computeIfAbsent(sequence, this::newQueue).add(call);
+            return;
         }
-        call.dispatch();
+        try {
+            callbacks.executor().execute(call::run);
+        } catch (RejectedExecutionException e) {
+            call.onRejected();
+        }
+    }
+
+    private SerialQueue newQueue(Sequence sequence) {
+        return new SerialQueue(links.loop, callbacks.executor(), () -> sequences.remove(sequence));
     }
 
     void onDropped(Link link, long id, String bound) {
@@ -113,15 +116,17 @@ final class IncomingCalls {
         }
     }
 
-    private final class Call<Q, R> implements Request<Q> {
+    private final class Call<Q, R> implements Request<Q>, SerialQueue.Task {
         private final Key key;
         private final Handler<Q, R> handler;
         private final byte[] body;
+        private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
         /** Null for a request. */
         private final @Nullable Sequence sequence;
 
         private @Nullable Q payload;
+        private boolean released;
         private volatile boolean cancelled;
 
         Call(Key key, Handler<Q, R> handler, byte[] body, @Nullable Sequence sequence) {
@@ -146,15 +151,18 @@ final class IncomingCalls {
             return cancelled;
         }
 
-        void dispatch() {
-            try {
-                callbacks.executor().execute(this::run);
-                if (sequence != null) {
-                    reply(Frame.EMPTY);
-                }
-            } catch (RejectedExecutionException e) {
-                finish(() -> fail(CallHead.Type.OVERLOADED, "the executor rejected it"));
-            }
+        @Override
+        public CompletableFuture<?> start() {
+            // The sender stops counting a message here, and must not be refused for using its whole window.
+            release();
+            links.loop.execute(() -> reply(Frame.EMPTY));
+            run();
+            return finished;
+        }
+
+        @Override
+        public void onRejected() {
+            finish(() -> fail(CallHead.Type.OVERLOADED, "the executor rejected it"));
         }
 
         private void run() {
@@ -203,19 +211,16 @@ final class IncomingCalls {
 
         /** Any thread. */
         private void finish(Runnable answer) {
-            links.loop.execute(() -> {
+            release();
+            links.loop.execute(answer);
+            finished.complete(null);
+        }
+
+        private void release() {
+            if (!released) {
+                released = true;
                 inFlight.release(from(), body.length);
-                answer.run();
-                if (sequence != null) {
-                    Deque<Call<?, ?>> waiting = requireNonNull(sequences.get(sequence));
-                    waiting.remove();
-                    if (waiting.isEmpty()) {
-                        sequences.remove(sequence);
-                    } else {
-                        waiting.element().dispatch();
-                    }
-                }
-            });
+            }
         }
 
         private void reply(byte[] bytes) {
