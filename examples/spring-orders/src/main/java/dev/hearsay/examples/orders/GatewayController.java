@@ -32,8 +32,9 @@ class GatewayController {
                         .body(response.getBody().readAllBytes()));
     }
 
-    @ExceptionHandler(RestClientException.class)
-    ProblemDetail unreachable(RestClientException failure) {
+    /** The load balancer throws the second exception if a service has no instance. */
+    @ExceptionHandler({RestClientException.class, IllegalStateException.class})
+    ProblemDetail unreachable(RuntimeException failure) {
         return ProblemDetail.forStatusAndDetail(HttpStatus.BAD_GATEWAY, failure.getMessage());
     }
 }
