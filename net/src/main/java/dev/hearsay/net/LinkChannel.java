@@ -5,6 +5,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.wire.LinkCodec;
 import dev.hearsay.wire.WireException;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -89,6 +90,10 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
     }
 
     private void greet() {
+        // With a small heap, Netty's default allocator gets new memory for each large record.
+        channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
+        // Until the JIT has compiled AES, decrypting more at once would delay probes.
+        channel.config().<AdaptiveRecvByteBufAllocator>getRecvByteBufAllocator().maxMessagesPerRead(1);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ROUND_BYTES / 2, ROUND_BYTES));
         channel.writeAndFlush(Unpooled.wrappedBuffer(codec.greeting()));
     }

@@ -19,7 +19,7 @@
  * no reflection.
  *
  * <p><b>Public API</b>, except {@link dev.hearsay.sim.Agreement}, {@link dev.hearsay.sim.FrameHash},
- * {@link dev.hearsay.sim.Invariants}.
+ * {@link dev.hearsay.sim.Invariants}, {@link dev.hearsay.sim.TcpModel}.
  */
 @NullMarked
 package dev.hearsay.sim;

@@ -22,6 +22,7 @@ final class LinkCipher {
 
     private final byte[] context;
     private @Nullable Derived current;
+    private ByteBuffer plain = ByteBuffer.allocate(0);
 
     private record Derived(GossipKey from, long epoch, SecretKeySpec key, Cipher aes) {
         Cipher begin(int mode, long number) throws GeneralSecurityException {
@@ -40,22 +41,30 @@ final class LinkCipher {
         this.context = context;
     }
 
-    byte[] encrypt(GossipKey key, long number, byte[] plain) {
+    /** Encrypts in place. The buffer ends with room for the tag. */
+    void encrypt(GossipKey key, long number, ByteBuffer content) {
         try {
-            return derive(key, number).begin(Cipher.ENCRYPT_MODE, number).doFinal(plain);
+            derive(key, number)
+                    .begin(Cipher.ENCRYPT_MODE, number)
+                    .doFinal(content.slice(0, content.limit() - TAG_BYTES), content);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM cannot encrypt", e);
         }
     }
 
-    byte[] decrypt(Keyring keyring, long number, byte[] sealed) throws WireException {
+    /** Returns the plaintext, which is valid until the next call. */
+    ByteBuffer decrypt(Keyring keyring, long number, ByteBuffer sealed) throws WireException {
+        if (plain.capacity() < sealed.remaining()) {
+            plain = ByteBuffer.allocate(sealed.remaining());
+        }
         List<GossipKey> keys = keyring.keys();
         int last = current == null ? 0 : Math.max(0, keys.indexOf(current.from()));
-        for (int i = 0; i < keys.size() && sealed.length >= TAG_BYTES; i++) {
+        for (int i = 0; i < keys.size() && sealed.remaining() >= TAG_BYTES; i++) {
             try {
-                return derive(keys.get((last + i) % keys.size()), number)
+                derive(keys.get((last + i) % keys.size()), number)
                         .begin(Cipher.DECRYPT_MODE, number)
-                        .doFinal(sealed);
+                        .doFinal(sealed.slice(), plain.clear());
+                return plain.flip();
             } catch (AEADBadTagException e) {
                 // The sender may have switched to the next key.
             } catch (GeneralSecurityException e) {

@@ -78,10 +78,8 @@ public final class LinkCodec {
             record.putInt(0, length);
             return HEADER_BYTES + length;
         }
-        byte[] plain = new byte[length];
-        record.get(HEADER_BYTES, plain);
-        byte[] sealed = requireNonNull(out).encrypt(keyring.primary(), number, plain);
-        record.putInt(0, ENCRYPTED | sealed.length).put(HEADER_BYTES, sealed);
+        requireNonNull(out).encrypt(keyring.primary(), number, record.slice(HEADER_BYTES, length + TRAILER_BYTES));
+        record.putInt(0, ENCRYPTED | (length + TRAILER_BYTES));
         return record.limit();
     }
 
@@ -178,9 +176,7 @@ public final class LinkCodec {
         if (keyring == null) {
             throw new WireException(DropReason.ENCRYPTED, "the link is encrypted, and this node has no key");
         }
-        byte[] sealed = new byte[record.remaining()];
-        record.get(sealed);
-        return ByteBuffer.wrap(requireNonNull(in).decrypt(keyring, number, sealed));
+        return requireNonNull(in).decrypt(keyring, number, record);
     }
 
     private static ByteBuffer take(ByteBuffer from, int length) {

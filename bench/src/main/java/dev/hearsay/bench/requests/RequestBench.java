@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 /** Measures all contenders in turn, round after round, so that they share the machine's noise. Prints the median round. */
 public final class RequestBench {
-    private static final int WARM_UP_ROUNDS = 4;
+    private static final int WARM_UP_ROUNDS = 8;
     private static final int WINDOW = 256;
     private static final long SLICE_NANOS = 300_000_000;
 

@@ -71,7 +71,15 @@ public class ReadmeExamplesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/library.md", "docs/state.md", "docs/services.md", "docs/testing.md"})
+    @ValueSource(
+            strings = {
+                "README.md",
+                "docs/library.md",
+                "docs/state.md",
+                "docs/services.md",
+                "docs/requests.md",
+                "docs/testing.md"
+            })
     void the_examples_print_what_the_page_shows(String page) throws Exception {
         int programs = 0;
         for (String section : Files.readString(ROOT.resolve(page)).split("(?m)^## ")) {
@@ -116,7 +124,7 @@ public class ReadmeExamplesTest {
     private void run(String section, String statements) throws Exception {
         String source = "import dev.hearsay.*;\nimport dev.hearsay.api.*;\nimport java.time.*;\nimport java.util.*;\n"
                 + "import dev.hearsay.api.service.*;\nimport dev.hearsay.sim.cluster.*;\n\n"
-                + "public class Example {\n"
+                + "import dev.hearsay.api.message.*;\n" + "public class Example {\n"
                 + "    public static void main(String[] args) throws Exception {\n" + statements + "    }\n}\n";
         Path classes = Files.createTempDirectory(folder, "classes");
         assertEquals("", compile(source, classes), section + " does not compile");
