@@ -40,6 +40,7 @@ public final class Cli {
             "map",
             "members",
             "monitor",
+            "partitions",
             "query",
             "reachability",
             "register",
@@ -144,6 +145,7 @@ public final class Cli {
             case "map" -> new MapCommand(out, err);
             case "members" -> new MembersCommand(out, err);
             case "monitor" -> new MonitorCommand(out, err);
+            case "partitions" -> new PartitionsCommand(out, err);
             case "query" -> new QueryCommand(out, err);
             case "reachability" -> new ReachabilityCommand(out, err);
             case "register" -> new RegisterCommand(out, err);
@@ -280,8 +282,9 @@ public final class Cli {
                     query           Asks the members something, and shows their answers
                     tags            Changes what the agent says about itself
 
-                To find services:
+                To find services and owners:
                     services        Lists, registers and watches services, and shows their health
+                    partitions      Shows who owns which partitions and keys
 
                 To share with them:
                     state           Shows what all members share, and changes what this one tells of itself

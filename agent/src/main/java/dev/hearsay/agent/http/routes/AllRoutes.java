@@ -25,6 +25,7 @@ public final class AllRoutes {
         routes.addAll(new MapRoutes(context.cluster()).routes());
         routes.addAll(new SetRoutes(context.cluster()).routes());
         routes.addAll(new CounterRoutes(context.cluster()).routes());
+        routes.addAll(new PartitionRoutes(context.cluster()).routes());
         routes.addAll(new ServiceRoutes(context.cluster()).routes());
         routes.addAll(new RegistrationRoutes(context.cluster()).routes());
         routes.addAll(new StreamRoutes(context).routes());

@@ -1,0 +1,77 @@
+package dev.hearsay.agent.http.routes;
+
+import static io.javalin.http.HandlerType.GET;
+
+import dev.hearsay.agent.PartitionOption;
+import dev.hearsay.agent.http.json.PartitionsBody;
+import dev.hearsay.agent.http.json.Problem;
+import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.PartitionSettings;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Computes partition maps from this agent's member list. */
+final class PartitionRoutes {
+    private final Cluster cluster;
+
+    /** Clients ask for key after key with the same settings, and should not pay for a map each time. */
+    private volatile @Nullable PartitionMap latest;
+
+    PartitionRoutes(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    List<Route> routes() {
+        return List.of(Route.of(GET, "/v1/partitions", "The partition map for the given settings", this::partitions)
+                .repeated("among", "TAG=REGEXP: only members in whose tag it is found; all of those given")
+                .parameter("count", "how many partitions, 1 to " + PartitionSettings.MAX_COUNT + "; 1024 by default")
+                .parameter(
+                        "replicas", "members per partition, 1 to " + PartitionSettings.MAX_REPLICAS + "; 1 by default")
+                .parameter("load", "how many times its fair share a member gets at most; 1.25 by default")
+                .parameter("zone_tag", "the tag over whose values replicas are spread")
+                .parameter("weight_tag", "the tag with a member's weight")
+                .parameter("key_hash", "default, or redis for Redis Cluster's slots")
+                .repeated("key", "a key to look up")
+                .parameter("detailed", "true to list every partition; false by default")
+                .answers(200, PartitionsBody.class));
+    }
+
+    private void partitions(Exchange exchange) throws IOException, Problem {
+        boolean detailed = detailed(exchange.parameter("detailed"));
+        exchange.reply(200, PartitionsBody.of(map(settings(exchange)), exchange.parameters("key"), detailed));
+    }
+
+    private PartitionMap map(PartitionSettings settings) {
+        PartitionMap known = latest;
+        PartitionMap map = known != null && known.settings().equals(settings)
+                ? known.withMembers(cluster.members())
+                : PartitionMap.of(cluster.members(), settings);
+        latest = map;
+        return map;
+    }
+
+    private static boolean detailed(@Nullable String text) throws Problem {
+        if (text != null && !text.matches("(?i)true|false")) {
+            throw Problem.invalid("detailed", "must be true or false");
+        }
+        return Boolean.parseBoolean(text);
+    }
+
+    private static PartitionSettings settings(Exchange exchange) throws Problem {
+        PartitionSettings settings = PartitionSettings.DEFAULT;
+        for (PartitionOption option : PartitionOption.values()) {
+            for (String text : exchange.parameters(option.parameter())) {
+                try {
+                    settings = option.set(settings, text);
+                } catch (IllegalArgumentException e) {
+                    throw Problem.invalid(option.parameter(), String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return settings;
+    }
+}
