@@ -199,6 +199,32 @@ class DashboardTest {
     }
 
     @Test
+    void theRingShowsWhatMovesToAMemberThatBeginsToTakePart() throws Exception {
+        send(1, "PUT", "/v1/agent/tags", "{\"tags\":{\"zone\":\"a\",\"ring\":\"yes\"}}");
+        live(1, "#/partitions/among/ring=yes/count/64/load/1");
+        browser.says("#shares", "100.0%")
+                .type("#partitions-key", "cart")
+                .says("#partitions-owners", "belongs to orders-1");
+
+        send(2, "PUT", "/v1/agent/tags", "{\"tags\":{\"zone\":\"b\",\"ring\":\"yes\"}}");
+        browser.says("#moves", "32 partitions moved: orders-2 added").says("#shares [data-key=orders-2]", "+32");
+        assertEquals(true, browser.run("""
+                const style = (selector) => getComputedStyle(document.querySelector(selector));
+                const colour = (name) => style(`[data-key=${name}] .owner-dot`).backgroundColor;
+                return style('#ring .moved').fill === colour('orders-2') && style('#ring .former').fill === colour('orders-1');
+                """));
+        browser.accessible("partitions").fits().picture("dashboard-partitions");
+        browser.dark(true)
+                .size(360, 740)
+                .accessible("partitions, on a phone, dark")
+                .fits();
+        browser.picture("dashboard-partitions-phone-dark").dark(false);
+
+        browser.type("#partitions-replicas", "0").click("#partitions-submit").says("#partitions-problem", "replicas: ");
+        browser.type("#partitions-replicas", "3").click("#partitions-submit").says("#partitions-note", "replicas is 3");
+    }
+
+    @Test
     void whenTheAgentIsGoneThePageSaysSoAndWhenItIsBackThePageIsTrueAgain() throws Exception {
         AgentProcess third = agent("orders-4", 4, "-join=" + NET + 1);
         try {

@@ -35,3 +35,11 @@ export function el(name, properties = {}, ...children) {
 }
 
 const ATTRIBUTES = new Set(["class", "role", "for", "type", "list", "form", "width", "height"]);
+
+/** An SVG element with attributes. Children are elements or text. */
+export function svg(name, attributes, ...children) {
+  const element = document.createElementNS("http://www.w3.org/2000/svg", name);
+  Object.entries(attributes).forEach(([key, value]) => element.setAttribute(key, value));
+  element.append(...children);
+  return element;
+}

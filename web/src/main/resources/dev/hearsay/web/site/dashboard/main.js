@@ -13,6 +13,7 @@ import { eventsView } from "./views/events.js";
 import { figuresView } from "./views/figures.js";
 import { memberView } from "./views/member.js";
 import { membersView } from "./views/members.js";
+import { partitionsView } from "./views/partitions.js";
 import { queryView } from "./views/query.js";
 import { servicesView } from "./views/services.js";
 import { stateView } from "./views/state.js";
@@ -45,6 +46,7 @@ const views = {
   members: membersView(app),
   member: memberView(app),
   services: servicesView(app),
+  partitions: partitionsView(app),
   events: eventsView(app),
   query: queryView(app),
   state: stateView(app),

@@ -1,8 +1,8 @@
 /** The page's places, behind the '#': what is in the address can be kept, sent and gone back to. */
-const PAGES = new Set(["members", "services", "events", "query", "state", "figures"]);
+const PAGES = new Set(["members", "services", "partitions", "events", "query", "state", "figures"]);
 
 /**
- * What a hash asks for: {page, parts}. Pages are members (the first), services, events, query, state and figures; parts are decoded, as
+ * What a hash asks for: {page, parts}. The page is one of PAGES; parts are decoded, as
  * a member's name. What is no place leads to the first page, with the hash as `unknown`.
  */
 export function parseHash(hash) {

@@ -1,7 +1,7 @@
 /** Rounds over the number of nodes, on a logarithmic scale: theory as a line, each run of the reader's as a mark. */
+import { svg } from "../common/dom.js";
 import { number, text } from "./language.js";
 
-const NAMESPACE = "http://www.w3.org/2000/svg";
 const WIDTH = 340;
 const HEIGHT = 150;
 const LEFT = 30;
@@ -21,7 +21,7 @@ export class RoundsChart {
   /** @param expected rounds by number of nodes and fan-out */
   constructor(expected) {
     this.#expected = expected;
-    this.element = shape("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, class: "chart", role: "img", "data-role": "chart" });
+    this.element = svg("svg", { viewBox: `0 0 ${WIDTH} ${HEIGHT}`, class: "chart", role: "img", "data-role": "chart" });
   }
 
   /** Shows theory and runs of that fan-out. */
@@ -45,14 +45,14 @@ export class RoundsChart {
     this.element.setAttribute("aria-label", text("rounds.chart", { formula: text(`rounds.formula${this.#fanout}`) }));
     this.element.replaceChildren(
       ...[0, 10, 20].flatMap((rounds) => [
-        shape("line", { class: "grid", x1: LEFT, x2: WIDTH - RIGHT, y1: y(rounds), y2: y(rounds) }),
-        shape("text", { x: LEFT - 6, y: y(rounds) + 4, "text-anchor": "end" }, number(rounds)),
+        svg("line", { class: "grid", x1: LEFT, x2: WIDTH - RIGHT, y1: y(rounds), y2: y(rounds) }),
+        svg("text", { x: LEFT - 6, y: y(rounds) + 4, "text-anchor": "end" }, number(rounds)),
       ]),
-      ...SIZES.map((n) => shape("text", { x: x(n), y: HEIGHT - 6, "text-anchor": n === 10_000 ? "end" : "middle" }, number(n))),
-      shape("polyline", { class: "theory", points: line }),
-      shape("text", { class: "formula", x: x(14), y: y(23) }, text(`rounds.formula${this.#fanout}`)),
+      ...SIZES.map((n) => svg("text", { x: x(n), y: HEIGHT - 6, "text-anchor": n === 10_000 ? "end" : "middle" }, number(n))),
+      svg("polyline", { class: "theory", points: line }),
+      svg("text", { class: "formula", x: x(14), y: y(23) }, text(`rounds.formula${this.#fanout}`)),
       ...marks.map(({ n, rounds }, i) =>
-        shape("circle", { class: i === marks.length - 1 ? "mark latest" : "mark", cx: x(n), cy: y(rounds), r: 4.5 })),
+        svg("circle", { class: i === marks.length - 1 ? "mark latest" : "mark", cx: x(n), cy: y(rounds), r: 4.5 })),
     );
   }
 }
@@ -63,15 +63,4 @@ function x(n) {
 
 function y(rounds) {
   return HEIGHT - BOTTOM - ((HEIGHT - TOP - BOTTOM) * Math.min(rounds, MOST_ROUNDS)) / MOST_ROUNDS;
-}
-
-function shape(name, attributes, content) {
-  const element = document.createElementNS(NAMESPACE, name);
-  for (const [key, value] of Object.entries(attributes)) {
-    element.setAttribute(key, value);
-  }
-  if (content !== undefined) {
-    element.textContent = content;
-  }
-  return element;
 }
