@@ -53,6 +53,7 @@
     <module>examples/alertmanager-peer</module>
     <module>examples/rolling-deploy</module>
     <module>examples/work-claim</module>
+    <module>examples/dynamo</module>
     <module>examples/feature-flags</module>
     <module>examples/web-shop</module>
     <module>examples/spring-orders</module>
@@ -274,6 +275,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-example-work-claim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-example-dynamo</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -56,6 +56,7 @@ final class Direction {
         allowed.put("examples/alertmanager-peer", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/rolling-deploy", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/work-claim", Set.of("core", "wire", "api", "net", "sim"));
+        allowed.put("examples/dynamo", Set.of("core", "wire", "api", "net", "sim"));
         allowed.put("examples/feature-flags", Set.of("core", "wire", "api", "net"));
         allowed.put("examples/web-shop", Set.of("core", "wire", "api", "net"));
         allowed.put("spring-boot-starter", Set.of("core", "wire", "api", "net"));
@@ -95,6 +96,7 @@ final class Direction {
                         "examples/alertmanager-peer",
                         "examples/rolling-deploy",
                         "examples/work-claim",
+                        "examples/dynamo",
                         "examples/feature-flags",
                         "examples/web-shop",
                         "bench"));
