@@ -6,6 +6,7 @@ import dev.hearsay.agent.service.AgentServices;
 import dev.hearsay.agent.state.TagsFile;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
@@ -17,6 +18,7 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.Reading;
+import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.wire.WireConfig;
@@ -81,6 +83,11 @@ final class AgentCluster implements Cluster {
     @Override
     public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         return node.onRequestAsync(type, handler);
+    }
+
+    @Override
+    public <T> Topic<T> topic(String name, Codec<T> codec) {
+        return node.topic(name, codec);
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
@@ -290,6 +291,22 @@ public interface Cluster extends AutoCloseable {
     /** Registers a handler that replies later. A request counts as in flight until the handler's stage completes. */
     default <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         throw new UnsupportedOperationException("this cluster has no requests");
+    }
+
+    /**
+     * Returns a topic, to publish or subscribe. Nothing is sent before that.
+     *
+     * @param name case-sensitive
+     * @throws IllegalArgumentException if the name is not 1 to 255 bytes of UTF-8
+     * @throws IllegalStateException without shared state, as on bare memberlist
+     */
+    default Topic<byte[]> topic(String name) {
+        return topic(name, Codec.BYTES);
+    }
+
+    /** Returns a topic whose payloads a codec converts. */
+    default <T> Topic<T> topic(String name, Codec<T> codec) {
+        throw new UnsupportedOperationException("this cluster has no topics");
     }
 
     /**

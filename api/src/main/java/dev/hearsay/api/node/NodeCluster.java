@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
@@ -22,6 +23,7 @@ import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
@@ -88,6 +90,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     private volatile @Nullable Links links;
     private volatile @Nullable Requests requests;
+    private volatile @Nullable NodeTopics topics;
 
     /**
      * What a node is made of.
@@ -307,6 +310,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     @Override
+    public <T> Topic<T> topic(String name, Codec<T> codec) {
+        return nodeTopics().topic(name, codec);
+    }
+
+    @Override
     public Services services() {
         if (setup.bare()) {
             throw new IllegalStateException("there are no services on bare memberlist");
@@ -371,8 +379,18 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     private Links.Receiver receiver(Frame.Kind kind) {
         return switch (kind) {
-            case CALL, BULK_CALL, MESSAGE, TOPIC -> requests();
+            case CALL, BULK_CALL, MESSAGE -> requests();
+            case TOPIC -> nodeTopics().router();
         };
+    }
+
+    private NodeTopics nodeTopics() {
+        synchronized (setup) {
+            if (topics == null) {
+                topics = new NodeTopics(this, setup.messages());
+            }
+            return topics;
+        }
     }
 
     private NodeServices nodeServices() {
@@ -459,6 +477,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
         if (links != null) {
             links.counters().addTo(figures);
+        }
+        if (topics != null) {
+            topics.router().addFigures(figures);
         }
         return figures;
     }
@@ -608,6 +629,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 Entry entry = change.after() == null ? change.before() : change.after();
                 if (entry != null && entry.id().kind() == StateKind.FACT) {
                     nodeServices().onFact(entry.id());
+                    if (topics != null) {
+                        topics.onFact(entry.id());
+                    }
                 }
             }
             return state.on(event);
@@ -628,6 +652,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             }
             if (services != null) {
                 services.onEvents(events);
+            }
+            if (topics != null) {
+                topics.onEvents(events);
             }
             for (Event event : events) {
                 onSaid(event);
@@ -665,6 +692,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             }
             if (services != null) {
                 services.stop();
+            }
+            if (topics != null) {
+                topics.router().stop();
             }
             onStop().thenCombine(state.close(), (a, b) -> b)
                     .thenCompose(ignored -> onClosed())

@@ -1,0 +1,8 @@
+/**
+ * Topics over links, after Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees" (Plumtree). Start with
+ * {@code BroadcastTree}. Everything runs on the node's loop unless it says otherwise. Internal.
+ */
+@NullMarked
+package dev.hearsay.api.node.topic;
+
+import org.jspecify.annotations.NullMarked;

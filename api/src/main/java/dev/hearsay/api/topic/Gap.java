@@ -1,0 +1,17 @@
+package dev.hearsay.api.topic;
+
+/**
+ * Consecutive messages that a listener will never get, because it fell too far behind. A gap before a session's first
+ * delivered message may include messages older than the subscription.
+ *
+ * @param publisher the name of the member that published them
+ * @param session as in {@link TopicMessage}
+ * @param first the sequence number of the first
+ * @param last that of the last, inclusive
+ */
+public record Gap(String publisher, long session, long first, long last) {
+    /** Returns how many messages are missing. */
+    public long count() {
+        return last - first + 1;
+    }
+}

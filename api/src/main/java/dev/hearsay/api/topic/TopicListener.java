@@ -1,0 +1,21 @@
+package dev.hearsay.api.topic;
+
+import org.slf4j.LoggerFactory;
+
+/**
+ * Receives a topic on the application's executor, one call at a time. If it or its codec throws, that is logged and
+ * the next message follows.
+ *
+ * @param <T> the type of the payload
+ */
+@FunctionalInterface
+public interface TopicListener<T> {
+    /** Receives the next message. */
+    void onMessage(TopicMessage<T> message);
+
+    /** Is called in place of lost messages. The default logs a warning. */
+    default void onGap(Gap gap) {
+        LoggerFactory.getLogger(TopicListener.class)
+                .warn("a topic's listener missed {} messages of '{}'", gap.count(), gap.publisher());
+    }
+}
