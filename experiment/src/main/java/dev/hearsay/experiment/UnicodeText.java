@@ -1,5 +1,11 @@
 package dev.hearsay.experiment;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PushbackInputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -19,6 +25,20 @@ public final class UnicodeText {
     public static String decode(byte[] bytes) throws CharacterCodingException {
         String text = charset(bytes).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         return !text.isEmpty() && text.charAt(0) == BYTE_ORDER_MARK ? text.substring(1) : text;
+    }
+
+    /** Returns the same for a stream that may never end. Blocks until its first character has come. */
+    public static Reader reader(InputStream stream) throws IOException {
+        PushbackInputStream in = new PushbackInputStream(stream, 2);
+        byte[] start = in.readNBytes(2);
+        in.unread(start);
+        Reader reader =
+                new BufferedReader(new InputStreamReader(in, charset(start).newDecoder()));
+        reader.mark(1);
+        if (reader.read() != BYTE_ORDER_MARK) {
+            reader.reset();
+        }
+        return reader;
     }
 
     /** As YAML 1.2 tells them apart, section 5.2: by the mark, else by the zero beside the first character, which is ASCII. */

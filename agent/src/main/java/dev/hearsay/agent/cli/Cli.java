@@ -44,12 +44,14 @@ public final class Cli {
             "query",
             "reachability",
             "register",
+            "request",
             "rtt",
             "services",
             "set",
             "sim",
             "state",
             "tags",
+            "topic",
             "validate",
             "version");
 
@@ -149,12 +151,14 @@ public final class Cli {
             case "query" -> new QueryCommand(out, err);
             case "reachability" -> new ReachabilityCommand(out, err);
             case "register" -> new RegisterCommand(out, err);
+            case "request" -> new RequestCommand(out, err);
             case "rtt" -> new RttCommand(out, err);
             case "services" -> new ServicesCommand(out, err);
             case "set" -> new SetCommand(out, err);
             case "sim" -> new SimCommand(out, err);
             case "state" -> new StateCommand(out, err);
             case "tags" -> new TagsCommand(out, err);
+            case "topic" -> new TopicCommand(out, err);
             case "validate" -> new ValidateCommand(out, err);
             case "version" -> new VersionCommand(out, err);
             case "warm-up" -> new WarmUpCommand(out);
@@ -258,7 +262,7 @@ public final class Cli {
                 Usage: hearsay [--version] [--help] <command> [<args>]
 
                 Finds other processes by gossip, and tells which of them are alive. Commands and flags are Serf's, but for
-                those about services and what all members share.
+                those about requests, topics, services and what all members share.
 
                 To see it work:
                     demo            Starts five agents, kills one, and shows how the others notice
@@ -280,6 +284,8 @@ public final class Cli {
                 To talk to its members:
                     event           Tells all members that something happened
                     query           Asks the members something, and shows their answers
+                    request         Asks one member, and prints its reply
+                    topic           Follows a topic, or publishes to it
                     tags            Changes what the agent says about itself
 
                 To find services and owners:

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command about shared state or services: its first word says what to do, the others with what. */
+/** A command about shared state, messages or services: its first word says what to do, the others with what. */
 abstract class SharedCommand extends ClientCommand {
     /**
      * What can be done.
@@ -24,7 +24,7 @@ abstract class SharedCommand extends ClientCommand {
 
         /** Whether the last word is a value. */
         boolean takesValue() {
-            return words.contains("VALUE") || words.contains("ELEMENT");
+            return words.contains("VALUE") || words.contains("ELEMENT") || words.contains("MESSAGE");
         }
 
         boolean repeats() {
@@ -113,7 +113,7 @@ abstract class SharedCommand extends ClientCommand {
     private void refuseOtherCount(Verb meant) throws UsageException {
         int most = meant.words().size() - (valueByFlag() && meant.takesValue() ? 1 : 0);
         if (args.size() < most - meant.optional() || (args.size() > most && !meant.repeats())) {
-            throw new UsageException("'" + name + " " + meant.name() + "' takes "
+            throw new UsageException("'" + (name + " " + meant.name()).strip() + "' takes "
                     + (most == 0 ? "no words" : String.join(" ", meant.words().subList(0, most))) + ", not "
                     + args.size() + (args.size() == 1 ? " word" : " words")
                     + (args.size() > most && most > 0 ? "; quote one that has spaces" : ""));

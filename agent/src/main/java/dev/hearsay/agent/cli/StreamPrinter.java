@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.net.SocketException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Shows what an agent tells, item by item, until the agent, the user or whoever reads the output has gone. */
 final class StreamPrinter {
@@ -27,11 +28,24 @@ final class StreamPrinter {
      * @param ended what to say when the agent hangs up
      */
     int run(RpcClient agent, Consumer<RpcMap> show, String ended) throws IOException, RpcException {
+        return runWhile(
+                agent,
+                item -> {
+                    show.accept(item);
+                    return true;
+                },
+                ended);
+    }
+
+    /** The same, but ends with 0 once {@code show} returns false. */
+    int runWhile(RpcClient agent, Predicate<RpcMap> show, String ended) throws IOException, RpcException {
         // Closing the connection ends the wait for the next item, and frees its place at the agent.
         ReaderWatch reader = out instanceof StandardOutput standard ? standard.whenUnread(agent::close) : null;
         try {
             while (!out.checkError()) {
-                show.accept(agent.next());
+                if (!show.test(agent.next())) {
+                    return 0;
+                }
             }
             return 1;
         } catch (EOFException e) {

@@ -42,6 +42,18 @@ abstract class ValueCommand extends SharedCommand {
         return !fileFlag.isEmpty();
     }
 
+    /** The most bytes that are read from a file. */
+    int maxValueBytes() {
+        return StateConfig.MOST_VALUE_BYTES;
+    }
+
+    /** Refuses -raw beside flags that encode the output. */
+    final void checkRaw(boolean raw) throws UsageException {
+        if (raw && (json || base64Flag)) {
+            throw new UsageException("-raw excludes -format=json and -base64");
+        }
+    }
+
     /** Refuses -file with verbs that take no value. */
     final void fileOnly(String... verbs) throws UsageException {
         only("-file", !fileFlag.isEmpty(), verbs);
@@ -56,10 +68,9 @@ abstract class ValueCommand extends SharedCommand {
             throw new UsageException("-file and -base64 exclude each other: a file is taken as it is");
         }
         try (InputStream in = fileFlag.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(Path.of(fileFlag))) {
-            byte[] bytes = in.readNBytes(StateConfig.MOST_VALUE_BYTES + 1);
-            if (bytes.length > StateConfig.MOST_VALUE_BYTES) {
-                throw UsageException.invalid(
-                        "-file", fileFlag, "has more than " + StateConfig.MOST_VALUE_BYTES + " bytes");
+            byte[] bytes = in.readNBytes(maxValueBytes() + 1);
+            if (bytes.length > maxValueBytes()) {
+                throw UsageException.invalid("-file", fileFlag, "has more than " + maxValueBytes() + " bytes");
             }
             return bytes;
         } catch (NoSuchFileException e) {

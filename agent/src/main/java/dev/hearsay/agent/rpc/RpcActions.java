@@ -31,7 +31,7 @@ final class RpcActions {
     /** Most addresses in one {@code join}. */
     static final int MAX_SEEDS = 256;
     /** No command takes longer; those that wait for the network have bounds of their own well below. */
-    private static final long MAX_WAIT_SECONDS = 120;
+    static final long MAX_WAIT_SECONDS = 120;
 
     private static final Logger LOG = LoggerFactory.getLogger("dev.hearsay.agent.commands");
 
@@ -70,6 +70,9 @@ final class RpcActions {
             case GET_COORDINATE -> done(coordinate(body.text("Node")));
             case STATE_GET -> done(context.state().get(new StateRequest(body)));
             case STATE_WRITE -> done(context.state().write(new StateRequest(body)));
+            case REQUEST -> done(new RpcMessages(cluster).request(body));
+            case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
+            case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));
             case SERVICES_WRITE -> done(new RpcServices(cluster.services()).write(body));
             case INSTALL_KEY, USE_KEY, REMOVE_KEY, LIST_KEYS -> new RpcKeys(cluster.keys()).perform(command, body);

@@ -220,6 +220,11 @@ public final class RpcClient implements AutoCloseable {
         return new StateClient(this);
     }
 
+    /** Requests to members, and topics; Serf's agents hang up. */
+    public MessageClient messages() {
+        return new MessageClient(this);
+    }
+
     /** The services of the cluster, and how to change this agent's; Serf's agents hang up. */
     public ServiceClient services() {
         return new ServiceClient(this);

@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of Serf's RPC, and behind them our own about shared state and services: their names, whether a request carries a body, and the body that goes with an error. Serf's
+ * The commands of Serf's RPC, and behind them our own about shared state, messages and services: their names, whether a request carries a body, and the body that goes with an error. Serf's
  * client reads a body after every reply to a command that has one, even a reply that reports an error; without it the
  * client would take the next reply for the body.
  */
@@ -36,6 +36,10 @@ enum RpcCommand {
     STATE_LIST("state-list", true, true),
     STATE_WRITE("state-write", true, true),
     STATE_WATCH("state-watch", true, false),
+    REQUEST("request", true, true),
+    TOPIC_PUBLISH("topic-publish", true, false),
+    TOPIC_FOLLOW("topic-follow", true, false),
+    TOPIC_SUBSCRIBERS("topic-subscribers", true, true),
     SERVICES_LIST("services-list", true, true),
     SERVICES_WRITE("services-write", true, false),
     SERVICES_WATCH("services-watch", true, false);

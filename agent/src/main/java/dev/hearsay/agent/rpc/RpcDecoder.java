@@ -26,12 +26,14 @@ final class RpcDecoder {
     static final int MAX_DEPTH = 8;
 
     private final Metered in;
+    private final long usualMaxBytes;
     private final MessageUnpacker unpacker;
     private final byte[] keyBytes = new byte[32];
     private final @Nullable String[] recentKeys = new String[251];
 
     RpcDecoder(InputStream in, long maxBytes) {
-        this.in = new Metered(in, maxBytes);
+        this.in = new Metered(in);
+        this.usualMaxBytes = maxBytes;
         // The unpacker takes what one read returns, so that it never waits for bytes that the peer has no reason yet to
         // send; the size only bounds its memory.
         this.unpacker = new MessagePack.UnpackerConfig().withBufferSize(4096).newUnpacker(this.in);
@@ -44,7 +46,12 @@ final class RpcDecoder {
      * @throws IOException if the connection failed, also when it ended within a map
      */
     @Nullable RpcMap next() throws IOException {
-        in.allow(unpacker.getTotalReadBytes());
+        return next(usualMaxBytes);
+    }
+
+    /** The same with another bound for this one map. */
+    @Nullable RpcMap next(long maxBytes) throws IOException {
+        in.allow(unpacker.getTotalReadBytes(), maxBytes);
         try {
             if (!unpacker.hasNext()) {
                 return null;
@@ -150,17 +157,17 @@ final class RpcDecoder {
 
     /** Stops a map that goes on for longer than allowed, at the same byte however the connection cuts it. */
     private static final class Metered extends FilterInputStream {
-        private final long maxBytes;
+        private long maxBytes;
         private long start;
         private long read;
 
-        Metered(InputStream in, long maxBytes) {
+        Metered(InputStream in) {
             super(in);
-            this.maxBytes = maxBytes;
         }
 
         /** A new map begins at that byte of the connection. */
-        void allow(long consumed) {
+        void allow(long consumed, long bytes) {
+            maxBytes = bytes;
             start = consumed;
         }
 

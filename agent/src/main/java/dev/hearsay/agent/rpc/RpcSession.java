@@ -97,7 +97,8 @@ final class RpcSession {
             reply(seq, "Unsupported command", null);
             return false;
         }
-        RpcMap body = command.hasRequestBody() ? decoder.next() : new RpcMap(Map.of());
+        int maxBytes = trusted && command == RpcCommand.REQUEST ? RpcMessages.MAX_REQUEST_BYTES : MAX_REQUEST_BYTES;
+        RpcMap body = command.hasRequestBody() ? decoder.next(maxBytes) : new RpcMap(Map.of());
         if (body == null) {
             return false;
         }
@@ -133,6 +134,7 @@ final class RpcSession {
             case STATE_LIST -> context.state().list(new StateRequest(body), part -> reply(seq, "", part));
             case STATE_WATCH -> begin(subscriptions.watchState(seq, body), seq);
             case SERVICES_WATCH -> subscriptions.watchServices(seq, body);
+            case TOPIC_FOLLOW -> subscriptions.followTopic(seq, body);
             case STOP -> {
                 subscriptions.stop(body.number("Stop"));
                 reply(seq, "", null);

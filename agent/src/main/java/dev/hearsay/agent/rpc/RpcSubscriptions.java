@@ -36,6 +36,7 @@ final class RpcSubscriptions implements AutoCloseable {
     private final PendingQueries pending = new PendingQueries();
     private @Nullable Long monitorSeq;
     private @Nullable Runnable monitorStop;
+    private boolean following;
 
     RpcSubscriptions(RpcServer.Context context, RpcSession.Sender sender) {
         this.context = context;
@@ -87,6 +88,30 @@ final class RpcSubscriptions implements AutoCloseable {
         Thread thread = DaemonThreads.named("rpc-services-watch").newThread(stream);
         streams.put(seq, thread::interrupt);
         thread.start();
+    }
+
+    /**
+     * Replies, and then sends the client a topic's messages.
+     *
+     * @throws RpcException if the client follows a topic already. A stalled one holds a callback thread for each
+     */
+    void followTopic(long seq, RpcMap body) throws RpcException, IOException {
+        refuseOneMore(seq);
+        if (following) {
+            throw new RpcException("A connection follows at most one topic: open another");
+        }
+        TopicStream stream = new TopicStream(sender(seq));
+        Cluster.Subscription subscription = new RpcMessages(context.cluster()).subscribe(body, stream);
+        following = true;
+        streams.put(seq, () -> {
+            subscription.close();
+            following = false;
+        });
+        try {
+            sender.send(seq, "", null);
+        } finally {
+            stream.start();
+        }
     }
 
     private void refuseOneMore(long seq) throws RpcException {

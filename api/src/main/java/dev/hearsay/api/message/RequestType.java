@@ -38,6 +38,9 @@ public record RequestType<Q, R>(
         }
     };
 
+    /** Every member answers this request with its payload. */
+    public static final RequestType<byte[], byte[]> ECHO = of("hearsay.echo");
+
     /**
      * Checks the values.
      *

@@ -357,7 +357,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         }
         synchronized (setup) {
             if (requests == null) {
-                requests = new Requests(links(), promises, callbacks);
+                Requests fresh = new Requests(links(), promises, callbacks);
+                fresh.register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
+                requests = fresh;
             }
             return requests;
         }

@@ -102,7 +102,8 @@ final class NodeTopics {
                         new OverloadedException(cluster.name(), "cannot publish to '" + name + "': " + window.rule()));
                 return promise;
             }
-            byte[] bytes = unshared(encoded);
+            // An application's codec may reuse its array.
+            byte[] bytes = codec.equals(Codec.BYTES) ? encoded : encoded.clone();
             cluster.command(() -> topics.publish(name, bytes, failure -> {
                 release.run();
                 if (failure == null) {
@@ -144,7 +145,7 @@ final class NodeTopics {
             return new TopicListener<>() {
                 @Override
                 public void onMessage(TopicMessage<byte[]> raw) {
-                    T payload = codec.decode(unshared(raw.payload()));
+                    T payload = codec.decode(raw.payload().clone());
                     listener.onMessage(new TopicMessage<>(raw.publisher(), raw.session(), raw.sequence(), payload));
                 }
 
@@ -153,11 +154,6 @@ final class NodeTopics {
                     listener.onGap(gap);
                 }
             };
-        }
-
-        /** An application's codec may keep or change an array that is still being relayed. */
-        private byte[] unshared(byte[] bytes) {
-            return codec.equals(Codec.BYTES) ? bytes : bytes.clone();
         }
     }
 }

@@ -78,6 +78,7 @@ public class ReadmeExamplesTest {
                 "docs/state.md",
                 "docs/services.md",
                 "docs/requests.md",
+                "docs/topics.md",
                 "docs/testing.md"
             })
     void the_examples_print_what_the_page_shows(String page) throws Exception {

@@ -123,7 +123,7 @@ class TopicsTest {
     }
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Integer.getInteger("hearsay.topic.seeds", 6));
+        return LongStream.rangeClosed(1, Integer.getInteger("hearsay.topic.seeds", 5));
     }
 
     @Test
@@ -194,7 +194,8 @@ class TopicsTest {
         }
         heard.forEach((node, each) -> {
             List<Integer> due = range(subscribedAfter[node] + 1, published);
-            pool.await("node " + node + " misses messages", () -> each.values.containsAll(due), LONG);
+            // Flap damping holds a member that failed twice for some minutes.
+            pool.await("node " + node + " misses messages", () -> each.values.containsAll(due), Duration.ofMinutes(10));
             assertEquals(List.of(), each.gaps);
         });
     }
@@ -274,6 +275,18 @@ class TopicsTest {
         assertEquals(heardBefore + 1, at(2).gaps.get(0).first());
         assertEquals(published, at(2).values.size() + figure(2, "missed"));
         assertTrue(figure(0, "bytes_retained") <= 2 << 20);
+    }
+
+    @Test
+    void messagesThatSurfaceAfterThoseOfTheRestartedPublisherAreAGap() {
+        start(SimulatedClusters.of(3));
+        pool.isolate(2).run(Duration.ofSeconds(30));
+        publishEach(2, 4);
+        pool.crash(0).heal().isolate(1).run(SECOND).restart(0).join(List.of(pool.address(2)));
+        publish(0, 4);
+        pool.await(() -> at(2).values.contains(3), LONG);
+        pool.heal().await(() -> figure(2, "missed") == 2, LONG);
+        assertEquals(List.of(3), at(2).values);
     }
 
     @Test

@@ -46,6 +46,7 @@ public final class FigureMeters {
             "state_store_pending",
             "state_telling",
             "suspicions",
+            "topic_bytes_retained",
             "updates_queued");
     /** Figures that {@link MemberMeters} has by status. */
     public static final Set<String> ELSEWHERE = Set.of("failed", "left", "members");

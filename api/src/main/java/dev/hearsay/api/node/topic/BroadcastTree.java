@@ -29,6 +29,7 @@ final class BroadcastTree {
     private long lastPublished;
     private boolean announcePaused;
     private boolean retired;
+    private boolean flowing;
 
     BroadcastTree(TopicContext context, LocalTopic topic, StreamId id) {
         this.context = context;
@@ -64,6 +65,15 @@ final class BroadcastTree {
         return Math.max(log.first(), Math.max(liveFrom, log.next()) - history);
     }
 
+    boolean followsEarlierSession() {
+        return !flowing && !topic.sessionsBefore(id).isEmpty();
+    }
+
+    /** Sessions alone cannot tell, because the publisher's clock may have been set back. */
+    private boolean overtaken(long published) {
+        return topic.sessionsAfter(id).stream().anyMatch(later -> later.flowing && later.lastPublished - published > 0);
+    }
+
     /** A restarted publisher's messages wait for those of its former process. */
     boolean awaitsEarlierSession() {
         return topic.sessionsBefore(id).stream()
@@ -82,9 +92,15 @@ final class BroadcastTree {
 
     void append(byte[] payload, long published) {
         lastPublished = published;
+        flowing = true;
         log.append(payload, published);
         spread();
-        topic.onMessage(id, log.next() - 1, payload);
+        long sequence = log.next() - 1;
+        if (!overtaken(published)) {
+            topic.onMessage(id, sequence, payload);
+        } else if (sequence >= liveFrom) {
+            topic.onGap(id, sequence, sequence);
+        }
     }
 
     void onFrame(String member, TopicHead head, byte[] body) {
@@ -123,7 +139,9 @@ final class BroadcastTree {
     }
 
     private void onGossip(Edge edge, TopicHead head, byte[] body) {
-        if (head.sequence() == log.next()) {
+        if (!flowing && awaitsEarlierSession()) {
+            parent.forget(edge);
+        } else if (head.sequence() == log.next()) {
             context.counters().add(Count.RECEIVED, 1);
             append(body, context.now() - head.detail());
             confirm(edge);

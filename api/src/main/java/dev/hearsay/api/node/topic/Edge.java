@@ -1,7 +1,6 @@
 package dev.hearsay.api.node.topic;
 
 import dev.hearsay.api.node.message.Frame;
-import dev.hearsay.api.node.topic.TopicHead.Type;
 import org.jspecify.annotations.Nullable;
 
 /** One stream between this node and one member: what the member holds, and what it is owed. */
@@ -25,10 +24,11 @@ final class Edge {
     /** The next message to push; 0 while the edge is lazy. */
     private long cursor;
 
+    private long graftedFrom;
     private long liveFrom;
     private long announced;
     private boolean announcementDue;
-    private @Nullable Type request;
+    private TopicHead.@Nullable Type request;
     private long subscribedAt;
 
     Edge(TopicContext context, StreamId stream, MessageLog log, String member) {
@@ -59,7 +59,7 @@ final class Edge {
     void onHead(TopicHead head) {
         theirFirst = head.first();
         theirNext = head.next();
-        if (head.type() == Type.IHAVE) {
+        if (head.type() == TopicHead.Type.IHAVE) {
             clockOffset = head.detail() - context.now();
         }
     }
@@ -68,6 +68,7 @@ final class Edge {
         if (log.started()) {
             liveFrom = head.sequence() == 0 ? log.firstSince(head.detail()) : 0;
             cursor = head.sequence() == 0 ? log.historyBefore(liveFrom) : head.sequence();
+            graftedFrom = cursor;
         }
         announce();
     }
@@ -79,12 +80,12 @@ final class Edge {
 
     void graft(long since) {
         subscribedAt = since;
-        request = Type.GRAFT;
+        request = TopicHead.Type.GRAFT;
         context.scheduler().wake(this);
     }
 
     void prune() {
-        request = Type.PRUNE;
+        request = TopicHead.Type.PRUNE;
         context.scheduler().wake(this);
     }
 
@@ -106,7 +107,7 @@ final class Edge {
 
     Frame takeFrame() {
         if (request != null) {
-            Type type = request;
+            TopicHead.Type type = request;
             request = null;
             return frame(type, log.next(), clockOffset == null ? 0 : subscribedAt + clockOffset, NO_BODY);
         }
@@ -115,17 +116,19 @@ final class Edge {
         announcementDue = false;
         announced = log.next();
         if (cursor == 0) {
-            return frame(Type.IHAVE, 0, context.now(), NO_BODY);
+            return frame(TopicHead.Type.IHAVE, 0, context.now(), NO_BODY);
         }
         if (due || cursor < log.first() || (unannounced && log.get(cursor).payload().length > LONG_MESSAGE_BYTES)) {
             cursor = Math.max(cursor, log.first());
-            return frame(Type.PUSHING, cursor, liveFrom, NO_BODY);
+            // Not the cursor: a child that has pruned and grafted meanwhile would take it for a gap.
+            return frame(TopicHead.Type.PUSHING, Math.max(graftedFrom, log.first()), liveFrom, NO_BODY);
         }
         MessageLog.Kept message = log.get(cursor);
-        return frame(Type.GOSSIP, cursor++, Math.max(0, context.now() - message.published()), message.payload());
+        return frame(
+                TopicHead.Type.GOSSIP, cursor++, Math.max(0, context.now() - message.published()), message.payload());
     }
 
-    private Frame frame(Type type, long sequence, long detail, byte[] body) {
+    private Frame frame(TopicHead.Type type, long sequence, long detail, byte[] body) {
         return new Frame(
                 Frame.Kind.TOPIC,
                 new TopicHead(type, stream, log.first(), log.next(), sequence, detail).encode(),

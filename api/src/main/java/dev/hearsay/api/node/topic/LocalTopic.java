@@ -61,6 +61,10 @@ final class LocalTopic {
         return trees.subMap(id.withSession(Long.MIN_VALUE), id).values();
     }
 
+    Collection<BroadcastTree> sessionsAfter(StreamId id) {
+        return trees.subMap(id, false, id.withSession(Long.MAX_VALUE), true).values();
+    }
+
     /** Returns whether it holds nothing but published messages. */
     boolean idle() {
         return followers.isEmpty() && confirmations.isEmpty();
@@ -197,10 +201,9 @@ final class LocalTopic {
 
     private boolean ended(BroadcastTree tree) {
         String publisher = tree.id().publisher();
-        StreamId later = trees.higherKey(tree.id());
         return tree != own
                 && (!context.directory().live(publisher)
-                        || (later != null && later.publisher().equals(publisher)));
+                        || !sessionsAfter(tree.id()).isEmpty());
     }
 
     private boolean makeRoom() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParentChoice {
     private static final long MIN_SILENCE_NANOS = 50_000_000;
-    private static final long MIN_TRANSFER_NANOS = 1_000_000_000;
+    private static final long MIN_TRANSFER_NANOS = 2_000_000_000;
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
     private static final Comparator<Edge> BEST_FIRST =
             Comparator.comparingLong(Edge::shortfall).thenComparingLong(edge -> -edge.theirNext());
@@ -90,7 +90,8 @@ final class ParentChoice {
             target = other.theirNext();
             behindSince = now;
         }
-        if (parent == null && other.shortfall() == 0 && !tree.awaitsEarlierSession()) {
+        // Otherwise the timer leaves time for a better offer, or for news of the earlier session.
+        if (parent == null && other.shortfall() == 0 && !tree.followsEarlierSession()) {
             graft(other);
         }
         if (!timerSet) {

@@ -27,7 +27,7 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
         GRAFT,
         /** Ends the pushing. */
         PRUNE,
-        /** Pushing continues at the sequence. After a graft at 0, the detail is the first message that is not history. */
+        /** The sender pushes, but nothing before the sequence. After a graft at 0, the detail is the first message that is not history. */
         PUSHING,
         /** The body is the message with the sequence. The detail is its age. */
         GOSSIP

@@ -1,0 +1,76 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.topic.Gap;
+import dev.hearsay.api.topic.Topic;
+import dev.hearsay.api.topic.TopicListener;
+import dev.hearsay.api.topic.TopicMessage;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(120)
+class TopicSocketsTest {
+    private static final int MESSAGES = 12;
+
+    private static Cluster start(String name) {
+        return Hearsay.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .encrypt("AAAAAAAAAAAAAAAAAAAAAA==")
+                .messages(MessageConfig.DEFAULTS.withMaxBufferedBytes(16 << 20))
+                .start();
+    }
+
+    @Test
+    void aBlockedListenerDelaysNobodyAndHearsWhatItMissed() throws Exception {
+        CompletableFuture<Boolean> unblocked = new CompletableFuture<>();
+        try (Cluster a = start("a");
+                Cluster b = start("b");
+                Cluster c = start("c")) {
+            BlockingQueue<Long> accounted = new LinkedBlockingQueue<>();
+            b.topic("models").subscribe(new TopicListener<>() {
+                @Override
+                public void onMessage(TopicMessage<byte[]> message) {
+                    unblocked.join();
+                    accounted.add(message.sequence());
+                }
+
+                @Override
+                public void onGap(Gap gap) {
+                    LongStream.rangeClosed(gap.first(), gap.last()).forEach(accounted::add);
+                }
+            });
+            BlockingQueue<TopicMessage<byte[]>> prompt = new LinkedBlockingQueue<>();
+            for (Cluster node : List.of(b, c)) {
+                node.topic("models").subscribe(prompt::add);
+                node.join(List.of("127.0.0.1:" + a.self().address().getPort())).get();
+            }
+            byte[] payload = new byte[Topic.MAX_BYTES];
+            for (int i = 0; i < MESSAGES; i++) {
+                new Random(i).nextBytes(payload);
+                a.topic("models").publish(payload).get();
+                assertArrayEquals(payload, prompt.take().payload());
+                assertArrayEquals(payload, prompt.take().payload());
+            }
+            unblocked.complete(true);
+            for (long sequence = 1; sequence <= MESSAGES; sequence++) {
+                assertEquals(sequence, accounted.take());
+            }
+            assertNotEquals("0", b.stats().getOrDefault("hearsay.topic_missed", "0"));
+        } finally {
+            unblocked.complete(true);
+        }
+    }
+}
