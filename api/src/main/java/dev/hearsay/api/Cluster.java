@@ -171,7 +171,7 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Leaves the cluster: the others see this node as left, not as failed. Completes when the news has had time to
-     * reach all. The node still answers until {@link #close()}.
+     * reach all. The node still answers until {@link #close()}. It hands its {@link Partitions} over first.
      */
     CompletableFuture<Void> leave();
 

@@ -14,11 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The real clients of DNS. A test is skipped if its program is not installed. */
-final class Programs {
+/** Real programs, such as clients of DNS. A test is skipped if its program is not installed. */
+public final class Programs {
     private Programs() {}
 
-    static String find(String name) {
+    public static String find(String name) {
         Optional<Path> found = Stream.concat(
                         Stream.of(System.getenv("PATH").split(File.pathSeparator)), Stream.of("/usr/sbin"))
                 .map(folder -> Path.of(folder, name))

@@ -114,7 +114,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         Callbacks given = setup.callbacks();
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures());
-        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::begun);
+        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
         this.keys = new ClusterKeys(this, driver, setup);
         this.serf = new SerfLayer(this, keys, new NameVotes(this, driver));
         this.retryJoin = new RetryJoin(setup, driver, this::resolve, this::onExecutor);
@@ -221,7 +221,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public CompletableFuture<Void> leave() {
         CompletableFuture<Void> result = promise();
         shutdown.whenLeft(() -> complete(result, null));
-        command(this::sayGoodbye);
+        command(() -> handOverAndLeave(Long.MAX_VALUE));
         return result;
     }
 
@@ -254,6 +254,19 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     + Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS));
         }
         return (int) within.plusNanos(999_999_999).toSeconds();
+    }
+
+    /** A closing node works on while it hands its partitions over, because that takes requests. */
+    private boolean refusesCalls() {
+        return shutdown.begun() && (partitions == null || !partitions.handingOver());
+    }
+
+    private void handOverAndLeave(long atMostNanos) {
+        if (partitions == null) {
+            sayGoodbye();
+        } else {
+            partitions.leave(atMostNanos, () -> command(this::sayGoodbye));
+        }
     }
 
     private void sayGoodbye() {
@@ -500,7 +513,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public void close() {
-        shutdown.begin(this::sayGoodbye);
+        // The other half of the time is for the goodbye.
+        shutdown.begin(() -> handOverAndLeave(shutdown.goodbyeNanos() / 2));
     }
 
     /**
@@ -685,6 +699,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
+            if (partitions != null) {
+                partitions.stop();
+            }
             promises.close();
             if (links != null) {
                 links.stop();

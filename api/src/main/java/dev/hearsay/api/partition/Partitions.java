@@ -3,8 +3,12 @@ package dev.hearsay.api.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * A {@link PartitionMap} that follows a cluster's members. Each node computes it from its own member list, so
@@ -16,6 +20,9 @@ import java.util.function.Consumer;
 public interface Partitions extends AutoCloseable {
     /** A member with this tag is in no map. A node sets it while it hands over before leaving. */
     String LEAVING_TAG = "hearsay-leaving";
+
+    /** Most bytes in the state of one partition. */
+    int MAX_STATE_BYTES = 16_000_000;
 
     /**
      * Returns a builder with {@link PartitionSettings#DEFAULT}.
@@ -89,7 +96,37 @@ public interface Partitions extends AutoCloseable {
         /** Sets how keys map to partitions. */
         Builder keyHash(KeyHash keyHash);
 
-        /** Computes the first map, and follows the members from then on. */
+        /**
+         * Sets what starts work on a partition that this node owns. It gets the partition and the state that the former
+         * owner's {@link #onRelease} returned. The state is empty at first and after a crash. An exception is logged,
+         * and the partition counts as acquired.
+         *
+         * <p>Either callback turns the handover on. They run one at a time, and alternate for each partition. The first
+         * call may come before {@link #build} returns.
+         */
+        Builder onAcquire(BiConsumer<Integer, byte[]> action);
+
+        /**
+         * Sets what ends work on a partition. It returns the state for the next owner: at most
+         * {@value Partitions#MAX_STATE_BYTES} bytes, which must not change afterwards. An exception, null or a larger
+         * state is logged, and the next owner gets an empty state.
+         */
+        Builder onRelease(IntFunction<byte[]> action);
+
+        /** Names the handover, to tell several in one cluster apart: 1 to 128 bytes. Default: {@code default}. */
+        Builder name(String name);
+
+        /** Sets how long {@link Cluster#leave} waits for the handover: zero to a day. Default: 20 s. */
+        Builder leaveTimeout(Duration timeout);
+
+        /** Runs the callbacks and listeners on this executor instead of the cluster's. */
+        Builder executor(Executor executor);
+
+        /**
+         * Computes the first map, and follows the members from then on. A node that has not joined yet owns everything.
+         *
+         * @throws IllegalStateException if the node is closed, or has another handover with this name
+         */
         Partitions build();
     }
 }

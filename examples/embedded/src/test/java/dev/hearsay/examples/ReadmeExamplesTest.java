@@ -79,6 +79,7 @@ public class ReadmeExamplesTest {
                 "docs/services.md",
                 "docs/requests.md",
                 "docs/topics.md",
+                "docs/partitions.md",
                 "docs/testing.md"
             })
     void the_examples_print_what_the_page_shows(String page) throws Exception {
@@ -125,7 +126,9 @@ public class ReadmeExamplesTest {
     private void run(String section, String statements) throws Exception {
         String source = "import dev.hearsay.*;\nimport dev.hearsay.api.*;\nimport java.time.*;\nimport java.util.*;\n"
                 + "import dev.hearsay.api.service.*;\nimport dev.hearsay.sim.cluster.*;\n\n"
-                + "import dev.hearsay.api.message.*;\n" + "public class Example {\n"
+                + "import dev.hearsay.api.message.*;\n"
+                + "import dev.hearsay.api.partition.*;\n"
+                + "public class Example {\n"
                 + "    public static void main(String[] args) throws Exception {\n" + statements + "    }\n}\n";
         Path classes = Files.createTempDirectory(folder, "classes");
         assertEquals("", compile(source, classes), section + " does not compile");

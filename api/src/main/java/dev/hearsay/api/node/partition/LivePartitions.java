@@ -11,9 +11,11 @@ import dev.hearsay.api.partition.Partitions;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,17 +31,44 @@ final class LivePartitions implements Partitions {
     private final Host host;
     private final Consumer<LivePartitions> onClose;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
+    private final @Nullable Handover handover;
     private volatile PartitionMap map;
     private volatile boolean closed;
     private Set<String> warned = new TreeSet<>();
     private boolean scheduled;
     private long nextRefresh;
 
-    LivePartitions(Host host, PartitionSettings settings, Consumer<LivePartitions> onClose) {
+    LivePartitions(
+            Host host,
+            PartitionSettings settings,
+            @Nullable HandoverSettings handover,
+            Consumer<LivePartitions> onClose) {
         this.host = host;
         this.onClose = onClose;
         this.map = PartitionMap.of(host.cluster().members(), settings);
         this.nextRefresh = host.loop().nanoTime();
+        this.handover = handover == null ? null : new Handover(host, handover, map);
+    }
+
+    /** Throws {@link IllegalStateException} if the handover's name is in use. */
+    void register() {
+        if (handover != null) {
+            handover.register();
+        }
+    }
+
+    /** On the loop: completes when the node may leave. */
+    CompletableFuture<Void> leave(long atMostNanos) {
+        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(atMostNanos);
+    }
+
+    /** On the loop. */
+    void stop() {
+        detach();
+        onClose.accept(this);
+        if (handover != null) {
+            handover.stop();
+        }
     }
 
     /** On the loop. */
@@ -54,7 +83,7 @@ final class LivePartitions implements Partitions {
 
     private void refresh() {
         scheduled = false;
-        if (closed) {
+        if (closed || host.loop().stopped()) {
             return;
         }
         PartitionMap before = map;
@@ -69,6 +98,9 @@ final class LivePartitions implements Partitions {
         }
         nextRefresh = host.loop().nanoTime() + pause;
         warn(after.warnings());
+        if (handover != null) {
+            handover.follow(after);
+        }
     }
 
     private void warn(List<String> warnings) {
@@ -108,9 +140,16 @@ final class LivePartitions implements Partitions {
 
     @Override
     public void close() {
+        detach();
+        host.loop().execute(this::stop);
+    }
+
+    private void detach() {
         closed = true;
         watches.forEach(watch -> watch.queue.close());
-        onClose.accept(this);
+        if (handover != null) {
+            handover.unregister();
+        }
     }
 
     /** Only the latest map waits for a busy listener. */

@@ -1,16 +1,35 @@
 package dev.hearsay.api.node.partition;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.partition.KeyHash;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 
 /** Collects and checks the settings of one map. */
 final class PartitionsBuilder implements Partitions.Builder {
-    private final NodePartitions node;
+    private static final int MAX_NAME_BYTES = 128;
+    private static final Duration MAX_LEAVE_TIMEOUT = Duration.ofDays(1);
+
+    private final List<LivePartitions> open;
+    private Host host;
+    private String name = "default";
+    private Duration leaveTimeout = Duration.ofSeconds(20);
+    private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};
+    private IntFunction<byte[]> onRelease = partition -> Holdings.NO_STATE;
+    private boolean handsOver;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
-    PartitionsBuilder(NodePartitions node) {
-        this.node = node;
+    PartitionsBuilder(Host host, List<LivePartitions> open) {
+        this.host = host;
+        this.open = open;
     }
 
     @Override
@@ -56,7 +75,56 @@ final class PartitionsBuilder implements Partitions.Builder {
     }
 
     @Override
+    public Partitions.Builder onAcquire(BiConsumer<Integer, byte[]> action) {
+        onAcquire = requireNonNull(action, "action is null");
+        handsOver = true;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder onRelease(IntFunction<byte[]> action) {
+        onRelease = requireNonNull(action, "action is null");
+        handsOver = true;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder name(String name) {
+        int bytes = requireNonNull(name, "name is null").getBytes(UTF_8).length;
+        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
+            throw new IllegalArgumentException("name has " + bytes + " bytes: must have 1 to " + MAX_NAME_BYTES);
+        }
+        this.name = name;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder leaveTimeout(Duration timeout) {
+        if (requireNonNull(timeout, "timeout is null").isNegative() || timeout.compareTo(MAX_LEAVE_TIMEOUT) > 0) {
+            throw new IllegalArgumentException("leaveTimeout is " + timeout + ": must be zero to a day");
+        }
+        leaveTimeout = timeout;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder executor(Executor executor) {
+        Callbacks callbacks = new Callbacks(
+                requireNonNull(executor, "executor is null"), host.callbacks().failures());
+        host = new Host(host.cluster(), host.name(), host.loop(), callbacks);
+        return this;
+    }
+
+    @Override
     public Partitions build() {
-        return node.open(settings);
+        if (host.cluster().closed().isDone()) {
+            throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
+        }
+        HandoverSettings handover = handsOver ? new HandoverSettings(name, onAcquire, onRelease, leaveTimeout) : null;
+        LivePartitions partitions = new LivePartitions(host, settings, handover, open::remove);
+        partitions.register();
+        open.add(partitions);
+        host.loop().execute(partitions::onMembersChanged);
+        return partitions;
     }
 }

@@ -4,7 +4,7 @@ package dev.hearsay.examples.claim;
 @FunctionalInterface
 interface Work {
     /**
-     * Does the next step; must not take long, as the worker answers nobody meanwhile.
+     * Does the next step; a handover waits for it.
      *
      * @param position how many steps were done before, by whomever
      * @return the position after it

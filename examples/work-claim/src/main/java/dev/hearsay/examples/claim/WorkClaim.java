@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import picocli.CommandLine.Option;
                 "Divides shards among all members of a cluster and works on its own. Ctrl-C hands them over and ends it.")
 public final class WorkClaim implements Callable<Integer> {
     private static final int MAX_SHARDS = 4096;
-    private static final long GOODBYE_SECONDS = 10;
+    private static final long GOODBYE_SECONDS = 30;
 
     @Option(names = "--name", required = true, description = "The member's name, unique in the cluster.")
     private String name = "";
@@ -77,11 +78,11 @@ public final class WorkClaim implements Callable<Integer> {
                         count,
                         (shard, position) -> position + 1,
                         line -> System.out.println(line),
-                        Worker.thread(name))) {
+                        Executors.newSingleThreadScheduledExecutor())) {
             if (!seeds.isEmpty()) {
                 cluster.join(seeds).get().orThrow();
             }
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> sayGoodbye(cluster, worker)));
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> sayGoodbye(cluster)));
             System.out.println("up: " + name + "; Ctrl-C hands over and leaves");
             worker.start(Duration.ofMillis(pace));
             cluster.closed().get();
@@ -106,9 +107,8 @@ public final class WorkClaim implements Callable<Integer> {
         return exitCode;
     }
 
-    private static void sayGoodbye(Cluster cluster, Worker worker) {
+    private static void sayGoodbye(Cluster cluster) {
         try {
-            worker.retire().get(GOODBYE_SECONDS, TimeUnit.SECONDS);
             cluster.leave().get(GOODBYE_SECONDS, TimeUnit.SECONDS);
             System.out.println("left");
         } catch (ExecutionException | TimeoutException | InterruptedException e) {

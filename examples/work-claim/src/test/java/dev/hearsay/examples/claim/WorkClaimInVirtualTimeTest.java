@@ -37,7 +37,6 @@ class WorkClaimInVirtualTimeTest {
             clusters.run(Duration.ofMillis(100 * clusters.seed()));
         }
         awaitAllHeldOnce();
-        clusters.await(workers.get(2).retire(), LONG);
         clusters.await(clusters.cluster(2).leave(), LONG);
         workers.remove(2).close();
         clusters.cluster(2).close();
@@ -114,7 +113,7 @@ class WorkClaimInVirtualTimeTest {
     }
 
     private void said(String line) {
-        if (line.contains("mistake")) {
+        if (line.contains("failed")) {
             fail(line);
         }
     }

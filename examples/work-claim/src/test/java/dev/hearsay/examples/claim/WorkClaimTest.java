@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
@@ -56,7 +57,6 @@ class WorkClaimTest {
         await("a share for the new one").until(() -> held("node-4").size() >= 4);
         awaitAllHeldOnce();
 
-        workers.get("node-2").retire().get(20, TimeUnit.SECONDS);
         clusters.get("node-2").leave().get(20, TimeUnit.SECONDS);
         stop("node-2");
         awaitAllHeldOnce();
@@ -87,8 +87,12 @@ class WorkClaimTest {
         if (number > 1) {
             cluster.join(NETWORK + 1).get(20, TimeUnit.SECONDS).orThrow();
         }
-        Worker worker =
-                new Worker(cluster, SHARDS, this::step, line -> said.add(name + ": " + line), Worker.thread(name));
+        Worker worker = new Worker(
+                cluster,
+                SHARDS,
+                this::step,
+                line -> said.add(name + ": " + line),
+                Executors.newSingleThreadScheduledExecutor());
         workers.put(name, worker);
         worker.start(Duration.ofMillis(5));
     }

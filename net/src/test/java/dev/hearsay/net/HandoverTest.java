@@ -1,0 +1,57 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.partition.Partitions;
+import java.time.Duration;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class HandoverTest {
+    @Test
+    void closingHandsOverTheLargestStateAndTheLastMemberReleasesIt() throws Exception {
+        byte[] state = new byte[Partitions.MAX_STATE_BYTES];
+        new Random(1).nextBytes(state);
+        CompletableFuture<byte[]> first = new CompletableFuture<>();
+        CompletableFuture<byte[]> second = new CompletableFuture<>();
+        AtomicBoolean released = new AtomicBoolean();
+        try (Cluster heir = node("heir").start()) {
+            try (Cluster owner = node("owner")
+                    .tag("weight", "1000000")
+                    .leaveOnClose(Duration.ofSeconds(150))
+                    .start()) {
+                owner.join("127.0.0.1:" + heir.self().address().getPort()).get().orThrow();
+                Await.until("the heir knows the owner", () -> heir.members().size() == 2);
+                partitions(owner, first).onRelease(partition -> state).build();
+                partitions(heir, second)
+                        .onRelease(partition -> {
+                            released.set(true);
+                            return state;
+                        })
+                        .build();
+                assertEquals(0, first.get().length);
+            }
+            assertArrayEquals(state, second.get());
+        }
+        Await.until("the heir has released it", released::get);
+    }
+
+    private static Hearsay.Builder node(String name) {
+        return Hearsay.builder().name(name).bind("127.0.0.1", 0);
+    }
+
+    private static Partitions.Builder partitions(Cluster cluster, CompletableFuture<byte[]> acquired) {
+        return Partitions.of(cluster)
+                .count(1)
+                .weightTag("weight")
+                .leaveTimeout(Duration.ofSeconds(150))
+                .onAcquire((partition, state) -> acquired.complete(state));
+    }
+}
