@@ -17,6 +17,7 @@
     <!-- The systems' own libraries do not agree on versions. -->
     <enforcer.skip>true</enforcer.skip>
     <hazelcast.version>5.7.0</hazelcast.version>
+    <ignite.version>2.18.0</ignite.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <pekko.version>1.2.1</pekko.version>
     <!-- ScaleCube brings this line of Netty. -->
@@ -31,6 +32,18 @@
       <version>${hazelcast.version}</version>
     </dependency>
     <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-bench</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-cluster</artifactId>
       <version>${scalecube.version}</version>
@@ -39,6 +52,11 @@
       <groupId>io.scalecube</groupId>
       <artifactId>scalecube-transport-netty</artifactId>
       <version>${scalecube.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.ignite</groupId>
+      <artifactId>ignite-core</artifactId>
+      <version>${ignite.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>

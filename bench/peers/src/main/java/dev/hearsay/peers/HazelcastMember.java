@@ -20,11 +20,8 @@ final class HazelcastMember implements Peer {
         this.instance = instance;
     }
 
-    static Peer start(int number, int seed, Witness witness) {
-        Config config = new Config()
-                .setClusterName("peers")
-                .setProperty("hazelcast.phone.home.enabled", "false")
-                .addListenerConfig(new ListenerConfig(new Watching(witness)));
+    static Config config(int number, int seed) {
+        Config config = new Config().setClusterName("peers").setProperty("hazelcast.phone.home.enabled", "false");
         config.getNetworkConfig()
                 .setPort(PORTS + number)
                 .setPortAutoIncrement(false)
@@ -35,6 +32,11 @@ final class HazelcastMember implements Peer {
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
         join.getTcpIpConfig().setEnabled(true).addMember("127.0.0.1:" + (PORTS + seed));
+        return config;
+    }
+
+    static Peer start(int number, int seed, Witness witness) {
+        Config config = config(number, seed).addListenerConfig(new ListenerConfig(new Watching(witness)));
         HazelcastInstance instance = Hazelcast.newHazelcastInstance(config);
         instance.getCluster().getMembers().forEach(member -> witness.alive(name(member)));
         instance.<String>getTopic(TOPIC).addMessageListener(message -> witness.heard(message.getMessageObject()));
@@ -51,7 +53,7 @@ final class HazelcastMember implements Peer {
         instance.getLifecycleService().terminate();
     }
 
-    private static String name(Member member) {
+    static String name(Member member) {
         return "n" + (member.getAddress().getPort() - PORTS);
     }
 
