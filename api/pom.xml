@@ -67,7 +67,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.api</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.api,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.service</Public-Packages>
+              <Public-Packages>dev.hearsay.api,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.partition,dev.hearsay.api.service</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>

@@ -37,7 +37,7 @@ public final class HazelcastGridMember implements GridMember {
 
     @Override
     public boolean settled() {
-        return instance.getPartitionService().isLocalMemberSafe();
+        return instance.getPartitionService().isClusterSafe();
     }
 
     @Override

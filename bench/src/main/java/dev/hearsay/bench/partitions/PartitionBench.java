@@ -25,6 +25,12 @@ public final class PartitionBench {
             "jdk.internal.access",
             "jdk.internal.misc");
 
+    private static final List<String> HAZELCAST_OPTIONS = List.of(
+            "--add-modules=java.se",
+            "--add-exports=java.base/jdk.internal.ref=ALL-UNNAMED",
+            "--add-opens=java.management/sun.management=ALL-UNNAMED",
+            "--add-opens=jdk.management/com.sun.management.internal=ALL-UNNAMED");
+
     private PartitionBench() {}
 
     /** Takes the names of the parts; all by default. */
@@ -40,6 +46,7 @@ public final class PartitionBench {
                     new ArrayList<>(List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             OPENED.forEach(name -> command.add("--add-opens=java.base/" + name + "=ALL-UNNAMED"));
+            command.addAll(HAZELCAST_OPTIONS);
             String peers = part.equals("hearsay") ? "" : ":bench/peers/target/classes:bench/peers/target/lib/*";
             command.addAll(List.of("-Xms1g", "-Xmx1g", "-XX:+UseSerialGC", "-Djava.net.preferIPv4Stack=true"));
             command.addAll(List.of("-cp", System.getProperty("java.class.path") + peers, Part.class.getName(), part));

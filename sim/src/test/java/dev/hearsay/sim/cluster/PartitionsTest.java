@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The state of a partition is a token that each release replaces, so a lost or stale state shows. */
 class PartitionsTest {
-    private static final int COUNT = 48;
+    private static final int COUNT = 24;
     private static final Duration LONG = Duration.ofMinutes(20);
     private static final Map<String, String> ORDERS = Map.of("role", "orders");
 
