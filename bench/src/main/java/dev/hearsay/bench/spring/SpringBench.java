@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Kills one of three instances under load, and counts the calls that fail at the gateway. With Hearsay, a rolling restart comes first.
+ * Kills one of three instances under load, and counts the calls that fail at the gateway. With Hearsay, a rolling restart follows.
  * Both systems run the same classes, with default timings and without retries. Eureka may list the dead instance for longer than the run
  * watches, and its figures are lower bounds then.
  */
@@ -31,10 +31,11 @@ public final class SpringBench {
                 for (int i = 0; i < WARM_UP_CALLS; i++) {
                     Deployment.get(Deployment.URL).join();
                 }
+                System.out.printf("%-8s kill -9          %s%n", system, kill(deployment, seconds));
                 if (system.equals("hearsay")) {
+                    deployment.restart(0);
                     System.out.printf("%-8s rolling restart  %s%n", system, rollingRestart(deployment));
                 }
-                System.out.printf("%-8s kill -9          %s%n", system, kill(deployment, seconds));
             }
         }
     }
@@ -69,7 +70,7 @@ public final class SpringBench {
     }
 
     private static String counts(FixedRateLoad.Outcome outcome) {
-        return outcome.failures().size() + " of " + outcome.calls() + " calls failed"
-                + (outcome.skipped() == 0 ? "" : " (" + outcome.skipped() + " more skipped: the machine fell behind)");
+        return outcome.failures().size() + " of " + outcome.calls() + " calls failed at " + outcome.perSecond()
+                + " a second";
     }
 }
