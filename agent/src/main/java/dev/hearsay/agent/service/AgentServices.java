@@ -79,7 +79,12 @@ public final class AgentServices implements Services, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> register(Registration registration) {
-        return run(() -> registrar().register(registration));
+        return run(() -> registrar().register(registration, null));
+    }
+
+    @Override
+    public CompletableFuture<Void> registerInMaintenance(Registration registration, String reason) {
+        return run(() -> registrar().register(registration, reason));
     }
 
     @Override
@@ -206,11 +211,11 @@ public final class AgentServices implements Services, AutoCloseable {
 
     private synchronized <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
         if (thread.isShutdown()) {
-            return CompletableFuture.failedFuture(new IllegalStateException("the agent is shutting down"));
+            return CompletableFuture.failedFuture(new ServicesUnavailable("the agent is shutting down"));
         }
         if (!room.tryAcquire()) {
             return CompletableFuture.failedFuture(
-                    new IllegalStateException(MAX_PENDING + " changes of services wait to be saved: try again later"));
+                    new ServicesUnavailable(MAX_PENDING + " changes of services wait to be saved: try again later"));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         thread.execute(() -> {

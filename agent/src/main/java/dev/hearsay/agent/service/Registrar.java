@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -60,15 +59,19 @@ final class Registrar {
         this.thread = thread;
     }
 
-    void register(Registration registration) {
+    /** Also begins maintenance, unless the reason is null. */
+    void register(Registration registration, @Nullable String reason) {
         scripts.admitRemote(registration.checks());
         String id = registration.service().id();
         if (saved.entry(id).maintenance() != null) {
             forgetVanished(); // Maintenance ends with a service that the node has just deregistered.
         }
-        node.register(registration).join();
+        define(registration.service(), registration.checks(), reason);
         String maintenance = dormant.remove(id) ? null : saved.entry(id).maintenance();
-        replace(id, new Entry(registration.service(), registration.checks(), maintenance));
+        replace(
+                id,
+                new Entry(
+                        registration.service(), registration.checks(), reason == null ? maintenance : bounded(reason)));
     }
 
     boolean deregister(String serviceId) {
@@ -233,22 +236,33 @@ final class Registrar {
 
     /** A null service stands for the whole member. */
     private void offer(String serviceId, @Nullable Service service, List<Check> checks) {
-        boolean restoreStatus = restoring || dormant.contains(serviceId);
-        List<CompletableFuture<Void>> steps = new ArrayList<>();
-        if (service == null) {
-            checks.forEach(check -> steps.add(node.addCheck(serviceId, check)));
-        } else {
-            steps.add(node.register(new Registration(service, checks)));
-        }
-        String reason = saved.entry(serviceId).maintenance();
-        if (restoreStatus && reason != null) {
-            // Queued without waiting, so that it follows the registration at once.
-            steps.add(node.beginMaintenance(serviceId, reason));
-        }
-        steps.forEach(CompletableFuture::join);
-        if (restoreStatus) {
+        if (restoring || dormant.contains(serviceId)) {
+            // An initial status must not show before the saved one.
+            List<Check> cautious = checks.stream()
+                    .map(check -> isTtl(check) && saved.report(check.id()) != null
+                            ? check.withInitialStatus(HealthStatus.CRITICAL)
+                            : check)
+                    .toList();
+            define(service, cautious, saved.entry(serviceId).maintenance());
             checks.stream().filter(Registrar::isTtl).forEach(this::restoreReport);
+            if (cautious.equals(checks)) {
+                return;
+            }
         }
+        define(service, checks, null);
+    }
+
+    /** Also begins maintenance, unless the reason is null. */
+    private void define(@Nullable Service service, List<Check> checks, @Nullable String reason) {
+        if (service != null) {
+            Registration registration = new Registration(service, checks);
+            (reason == null ? node.register(registration) : node.registerInMaintenance(registration, reason)).join();
+            return;
+        }
+        if (reason != null) {
+            node.beginMaintenance(Services.WHOLE_MEMBER, reason).join();
+        }
+        checks.forEach(check -> node.addCheck(Services.WHOLE_MEMBER, check).join());
     }
 
     /** The node gives each report a whole time to live, but a saved one has only the rest. */

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,51 @@ class AgentServicesTest {
     }
 
     @Test
+    void anUnhealthyServiceNeverPassesWhileItIsRestored() throws Exception {
+        restart("");
+        services.register(WEB).join();
+        services.beginMaintenance("web", "upgrade").join();
+        services.register(WEB.withId("down"), TTL.withInitialStatus(HealthStatus.PASSING))
+                .join();
+        services.report("service:down", HealthStatus.CRITICAL, "").join();
+        services.registerInMaintenance(new Registration(WEB.withId("cold"), List.of()), "warming up")
+                .join();
+        List<Registration> before = services.registrations();
+        stop();
+        // A direct executor skips no change.
+        node = Hearsay.builder()
+                .name("a")
+                .bind("127.0.0.1", 0)
+                .executor(Runnable::run)
+                .start();
+        List<Integer> healthy = new CopyOnWriteArrayList<>();
+        node.services().watch("web", instances -> healthy.add(instances.size()));
+        services = new AgentServices(node.services(), file, ScriptChecks.OFF);
+        services.start(ConfiguredServices.NONE);
+        assertEquals(List.of(0), healthy);
+        assertEquals(before, services.registrations());
+    }
+
+    @Test
+    void aWatcherOnADirectExecutorMayChangeServicesAndThrow() throws Exception {
+        node = Hearsay.builder()
+                .name("a")
+                .bind("127.0.0.1", 0)
+                .executor(Runnable::run)
+                .start();
+        services = new AgentServices(node.services(), file, ScriptChecks.OFF);
+        services.watch("web", instances -> {
+            if (!instances.isEmpty()) {
+                var unused = node.services().register(Service.of("db", 1));
+                throw new IllegalStateException("a fault of the watcher");
+            }
+        });
+        services.register(WEB).join();
+        Await.until("both are listed", BOUND, () -> services.names().equals(List.of("db", "web")));
+        assertTrue(services.deregister("web").join());
+    }
+
+    @Test
     void aServiceThatIsRegisteredAnewHasNoOldStatus() throws Exception {
         restart("");
         services.register(WEB, TTL).join();
@@ -214,6 +260,16 @@ class AgentServicesTest {
         services.register(Service.of("db", 1)).join();
         restart("");
         assertEquals(List.of("db", "web"), services.names());
+    }
+
+    @Test
+    void aChangeDuringShutdownIsUnavailable() throws Exception {
+        restart("");
+        services.close();
+        assertInstanceOf(
+                ServicesUnavailable.class,
+                assertThrows(CompletionException.class, services.register(WEB)::join)
+                        .getCause());
     }
 
     /** An agent wrote the fixture before it was killed. It never changes. */

@@ -163,7 +163,14 @@ final class NodeServices implements Services {
     @Override
     public CompletableFuture<Void> register(Registration registration) {
         requireNonNull(registration, "registration is null");
-        return run(() -> registry.register(registration));
+        return run(() -> registry.register(registration, null));
+    }
+
+    @Override
+    public CompletableFuture<Void> registerInMaintenance(Registration registration, String reason) {
+        requireNonNull(registration, "registration is null");
+        requireNonNull(reason, "reason is null");
+        return run(() -> registry.register(registration, reason));
     }
 
     @Override
@@ -255,7 +262,7 @@ final class NodeServices implements Services {
 
         void offer(Set<String> names) {
             if (only == null || names.contains(only)) {
-                add(names);
+                add(only == null ? names : Collections.singleton(only));
                 queue.offer("a change of services");
             }
         }

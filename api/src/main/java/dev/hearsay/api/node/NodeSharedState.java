@@ -12,6 +12,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateView;
 import dev.hearsay.api.node.StateDelivery.Told;
+import dev.hearsay.api.node.service.ServiceFact;
 import dev.hearsay.api.node.state.ClockLog;
 import dev.hearsay.api.node.state.DelayHistogram;
 import dev.hearsay.api.node.state.EntriesView;
@@ -226,13 +227,21 @@ public final class NodeSharedState implements State {
     public CompletableFuture<Void> fact(String key, byte[] value) {
         requireNonNull(key, "key is null");
         Bytes content = Bytes.of(requireNonNull(value, "value is null"));
-        return write(() -> new Write.Fact(KeyText.bytes(key), content), NodeSharedState::nothing);
+        return write(() -> new Write.Fact(factKey(key), content), NodeSharedState::nothing);
     }
 
     @Override
     public CompletableFuture<Void> removeFact(String key) {
         requireNonNull(key, "key is null");
-        return write(() -> new Write.Fact(KeyText.bytes(key), null), NodeSharedState::nothing);
+        return write(() -> new Write.Fact(factKey(key), null), NodeSharedState::nothing);
+    }
+
+    private static Bytes factKey(String key) {
+        Bytes bytes = KeyText.bytes(key);
+        if (ServiceFact.reserves(bytes)) {
+            throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
+        }
+        return bytes;
     }
 
     @Override

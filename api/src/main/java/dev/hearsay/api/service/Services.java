@@ -88,6 +88,9 @@ public interface Services {
         return register(new Registration(service, Arrays.asList(checks)));
     }
 
+    /** Registers a service and begins its maintenance in one step, so it gets no call before {@link #endMaintenance}. */
+    CompletableFuture<Void> registerInMaintenance(Registration registration, String reason);
+
     /** Withdraws a service of this member, and its checks. Completes with whether it was registered. */
     CompletableFuture<Boolean> deregister(String serviceId);
 

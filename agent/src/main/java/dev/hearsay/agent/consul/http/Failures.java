@@ -1,5 +1,6 @@
 package dev.hearsay.agent.consul.http;
 
+import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.StateOverrun;
 import java.io.IOException;
@@ -25,6 +26,9 @@ final class Failures {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         if (failure instanceof StateOverrun || failure instanceof StoreOverrun) {
             return Reply.text(429, message).withHeader("Retry-After", "1");
+        }
+        if (failure instanceof ServicesUnavailable) {
+            return Reply.text(503, message);
         }
         if (failure instanceof IllegalArgumentException) {
             return Reply.text(400, message);

@@ -8,6 +8,7 @@ import dev.hearsay.agent.http.server.Exchange;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
+import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.State;
@@ -265,6 +266,8 @@ final class StateExchange {
             return new Problem(429, "state_overrun", message, null).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {
             return new Problem(429, "store_overrun", message, null).retryAfter(STORE_RETRY_SECONDS);
+        } else if (cause instanceof ServicesUnavailable) {
+            return new Problem(503, "unavailable", message, null);
         } else if (cause instanceof NoSuchElementException) {
             return new Problem(404, "not_found", message, null);
         } else if (cause instanceof ClockAhead) {

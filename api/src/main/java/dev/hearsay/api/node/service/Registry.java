@@ -61,6 +61,10 @@ public final class Registry {
             return states;
         }
 
+        boolean critical() {
+            return checks.stream().anyMatch(check -> check.announced().status() == HealthStatus.CRITICAL);
+        }
+
         Bytes fact() {
             return new ServiceFact(service, states(RunningCheck::announced)).encode();
         }
@@ -82,13 +86,14 @@ public final class Registry {
         this.maxFactBytes = maxFactBytes;
     }
 
-    public void register(Registration registration) {
+    /** Also begins maintenance, unless the reason is null. */
+    public void register(Registration registration, @Nullable String reason) {
         String id = registration.service().id();
         if (!offers.containsKey(id) && offers.minus(Services.WHOLE_MEMBER).size() >= Services.MAX_SERVICES) {
             throw new IllegalArgumentException(
                     "this member has " + Services.MAX_SERVICES + " services: there may be no more");
         }
-        define(id, registration.service(), registration.checks());
+        define(id, registration.service(), registration.checks(), reason == null ? offer(id).maintenance : reason);
     }
 
     public boolean deregister(String serviceId) {
@@ -115,7 +120,7 @@ public final class Registry {
             throw new IllegalArgumentException(
                     subject(serviceId) + " has " + Registration.MAX_CHECKS + " checks: there may be no more");
         }
-        define(serviceId, offer.service, all.values());
+        define(serviceId, offer.service, all.values(), offer.maintenance);
     }
 
     public boolean removeCheck(String checkId) {
@@ -190,7 +195,8 @@ public final class Registry {
         return serviceId.isEmpty() ? "this member" : "service '" + serviceId + "'";
     }
 
-    private void define(String serviceId, @Nullable Service service, Collection<Check> definitions) {
+    private void define(
+            String serviceId, @Nullable Service service, Collection<Check> definitions, @Nullable String maintenance) {
         Offer before = offer(serviceId);
         if (checks.size() - before.checks.size() + definitions.size() > Services.MAX_CHECKS) {
             throw new IllegalArgumentException(
@@ -209,7 +215,7 @@ public final class Registry {
                     subject(serviceId) + " needs " + longest + " bytes with tags, metadata and checks: must be at most "
                             + maxFactBytes + " (maxValueBytes of the shared state)");
         }
-        replace(serviceId, new Offer(service, running, before.maintenance));
+        replace(serviceId, new Offer(service, running, maintenance));
     }
 
     private RunningCheck running(String serviceId, Check check) {
@@ -288,11 +294,23 @@ public final class Registry {
     }
 
     private boolean announceOrRetry(String serviceId) {
-        try {
-            write(serviceId, offer(serviceId), () -> unannounced.remove(serviceId));
+        Offer offer = offer(serviceId);
+        if (tryWrite(serviceId, offer, () -> unannounced.remove(serviceId))) {
             return true;
-        } catch (IllegalStateException refused) {
-            loop.schedule(() -> announceOrRetry(serviceId), RETRY_NANOS);
+        }
+        if (offer.service != null && offer.critical()) {
+            // A full state still takes a deletion. The old status would keep the calls coming.
+            tryWrite(serviceId, Offer.NONE, () -> {});
+        }
+        loop.schedule(() -> announceOrRetry(serviceId), RETRY_NANOS);
+        return false;
+    }
+
+    private boolean tryWrite(String serviceId, Offer offer, Runnable accepted) {
+        try {
+            write(serviceId, offer, accepted);
+            return true;
+        } catch (IllegalArgumentException | IllegalStateException refused) {
             return false;
         }
     }

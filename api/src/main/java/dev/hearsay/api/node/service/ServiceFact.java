@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param service null for the member as a whole
  * @param checks as of their last change of status
  */
-record ServiceFact(@Nullable Service service, List<CheckState> checks) {
+public record ServiceFact(@Nullable Service service, List<CheckState> checks) {
     /** The key of the fact with which a member confirms its services: its incarnation, in decimal digits. */
     static final Bytes INCARNATION = Bytes.of("hearsay.services");
 
@@ -29,6 +29,11 @@ record ServiceFact(@Nullable Service service, List<CheckState> checks) {
 
     static Bytes key(String serviceId) {
         return Bytes.of(PREFIX + serviceId);
+    }
+
+    /** Whether a fact with this key belongs to services. Applications neither see nor write those. */
+    public static boolean reserves(Bytes key) {
+        return key.equals(INCARNATION) || serviceId(key) != null;
     }
 
     /** Returns null for the key of another kind of fact. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
+import dev.hearsay.api.node.service.ServiceFact;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -33,7 +34,13 @@ public final class EntriesView implements StateView {
     @Override
     public SortedMap<String, byte[]> facts(String member) {
         requireNonNull(member, "member is null");
-        return arrays(Views.facts(entries, member, wallMillis));
+        return arrays(visibleFacts(member));
+    }
+
+    private SortedMap<Bytes, Bytes> visibleFacts(String member) {
+        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, wallMillis);
+        facts.keySet().removeIf(ServiceFact::reserves);
+        return facts;
     }
 
     @Override
@@ -42,7 +49,7 @@ public final class EntriesView implements StateView {
         SortedSet<String> names = Views.names(entries, type.kind(), wallMillis);
         if (type == StateType.FACT) {
             // A member may have taken back all that it had said.
-            names.removeIf(member -> Views.facts(entries, member, wallMillis).isEmpty());
+            names.removeIf(member -> visibleFacts(member).isEmpty());
         }
         return names;
     }
@@ -93,8 +100,7 @@ public final class EntriesView implements StateView {
         requireNonNull(prefix, "prefix is null");
         List<Item> page = new ArrayList<>();
         if (type == StateType.FACT) {
-            Views.facts(entries, collection, wallMillis)
-                    .forEach((key, value) -> offer(page, key, value, prefix, after, limit));
+            visibleFacts(collection).forEach((key, value) -> offer(page, key, value, prefix, after, limit));
             return page;
         }
         if (type != StateType.MAP && type != StateType.SET) {
@@ -139,7 +145,7 @@ public final class EntriesView implements StateView {
     public int size() {
         int size = count(entries.tailMap(EntryId.first(StateKind.MAP, ""), true).values());
         for (String member : Views.names(entries, StateKind.FACT, wallMillis)) {
-            size += Views.facts(entries, member, wallMillis).size();
+            size += visibleFacts(member).size();
         }
         return size;
     }

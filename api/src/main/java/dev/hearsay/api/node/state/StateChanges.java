@@ -2,6 +2,7 @@ package dev.hearsay.api.node.state;
 
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.node.service.ServiceFact;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
@@ -67,7 +68,11 @@ public final class StateChanges {
     }
 
     private static @Nullable Bytes fact(@Nullable Entry entry, @Nullable Entry boot) {
-        return boot != null && !boot.deleted() && entry != null && entry.writer() == boot.writer()
+        return boot != null
+                        && !boot.deleted()
+                        && entry != null
+                        && entry.writer() == boot.writer()
+                        && !ServiceFact.reserves(entry.id().key())
                 ? value(entry)
                 : null;
     }
