@@ -207,7 +207,7 @@ public final class Agent {
         InetSocketAddress at = settings.address(Setting.DNS_ADDR).resolved();
         Naming naming = new Naming(settings.text(Setting.DNS_DOMAIN), settings.text(Setting.DATACENTER));
         try {
-            DnsServer server = DnsServer.start(at, cluster, naming, joining::asked);
+            DnsServer server = DnsServer.start(at, cluster, naming, joining::hasCatalog);
             started.push(server);
             return server;
         } catch (IOException e) {

@@ -35,6 +35,11 @@ record HttpHost(
     }
 
     @Override
+    public boolean hasCatalog() {
+        return joining.hasCatalog();
+    }
+
+    @Override
     public String notReady() {
         if (lifecycle.ending()) {
             return "the agent is ending";

@@ -55,7 +55,8 @@ record HttpServers(
     private static ConsulServer startConsul(Cluster cluster, HttpHost host) {
         InetSocketAddress at = host.settings().address(Setting.CONSUL_ADDR).resolved();
         try {
-            return ConsulServer.start(at, cluster, host.settings().text(Setting.DATACENTER), host::token);
+            return ConsulServer.start(
+                    at, cluster, host.settings().text(Setting.DATACENTER), host::token, host::hasCatalog);
         } catch (IOException e) {
             throw ListenFailure.of("Consul", at, e, "Choose another address with -consul-addr.");
         }

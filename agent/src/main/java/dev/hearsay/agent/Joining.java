@@ -5,10 +5,12 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.wire.Capability;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
+    /** How long look-ups are refused after a join that does not bring the catalog. */
+    private static final long CATALOG_SECONDS = 5;
+
     private final Cluster cluster;
     private final AgentSettings settings;
     private final List<String> seeds;
@@ -24,6 +29,7 @@ final class Joining {
     private final boolean replay;
     private final Lifecycle lifecycle;
     private volatile boolean asked;
+    private volatile boolean hasCatalog;
     /** Whether somebody has answered those that are asked again and again. */
     private volatile boolean reached;
 
@@ -38,11 +44,33 @@ final class Joining {
         this.retrySeeds = settings.list(Setting.RETRY_JOIN);
         this.replay = settings.on(Setting.REPLAY);
         this.asked = seeds.isEmpty() && retrySeeds.isEmpty();
+        this.hasCatalog = asked;
     }
 
     /** Whether every seed has been asked once, whatever it said; also if there are none. The agent is ready from then on. */
     boolean asked() {
         return asked;
+    }
+
+    /** Whether the services of the other members have arrived, or are not to be expected. */
+    boolean hasCatalog() {
+        return hasCatalog;
+    }
+
+    private void allAsked() {
+        long sharing = cluster.members().stream()
+                .filter(member ->
+                        member.status().live() && member.capabilities().contains(Capability.STATE))
+                .count();
+        if (settings.on(Setting.STATE) && sharing > 1) {
+            var unused = cluster.state()
+                    .caughtUp()
+                    .orTimeout(CATALOG_SECONDS, TimeUnit.SECONDS)
+                    .whenComplete((done, late) -> hasCatalog = true);
+        } else {
+            hasCatalog = true;
+        }
+        asked = true;
     }
 
     /** Joins those of the start, if there are any. If none answers, the agent ends. */
@@ -53,7 +81,9 @@ final class Joining {
         out.println("==> Joining cluster...(replay: " + replay + ")");
         try {
             JoinResult result = join(seeds);
-            asked = retrySeeds.isEmpty();
+            if (retrySeeds.isEmpty()) {
+                allAsked();
+            }
             out.println("    Join completed. Synced with " + result.contacted() + " initial agents"
                     + (result.onlySelf() ? ": only this one has answered itself" : ""));
         } catch (JoinResult.JoinException | IllegalArgumentException e) {
@@ -104,7 +134,9 @@ final class Joining {
         if (company || result.contacted() > 0) {
             reached = true;
         }
-        asked = true;
+        if (!asked) {
+            allAsked();
+        }
         if (!reached && !result.onlySelf() && failures.incrementAndGet() == settings.number(Setting.RETRY_MAX)) {
             lifecycle.failed("Gave up after " + failures + " attempts to join: " + result.failures());
         }

@@ -29,6 +29,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -53,9 +54,11 @@ public final class ConsulServer implements AutoCloseable {
      *
      * @param at where; port 0 takes a free one, see {@link #address}
      * @param token what clients must present at that moment; empty for nothing
+     * @param ready whether the node has the catalog. Until then, reads of catalog, health and keys get 503
      * @throws IOException if the address cannot be bound
      */
-    public static ConsulServer start(InetSocketAddress at, Cluster cluster, String datacenter, Supplier<String> token)
+    public static ConsulServer start(
+            InetSocketAddress at, Cluster cluster, String datacenter, Supplier<String> token, BooleanSupplier ready)
             throws IOException {
         EventLoopGroup group =
                 new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("consul-http"), NioIoHandler.newFactory());
@@ -63,7 +66,7 @@ public final class ConsulServer implements AutoCloseable {
         IndexClock clock = new IndexClock();
         BlockingQueries queries = new BlockingQueries(loop, clock);
         KvStore kv = new KvStore(cluster.state(), clock);
-        Routes routes = new Routes(loop, queries, new Unsupported(datacenter)::refuse);
+        Routes routes = new Routes(loop, queries, new Unsupported(datacenter)::refuse, ready);
         new AgentReadRoutes(cluster, datacenter).addTo(routes);
         new RegistrationRoutes(cluster.services()).addTo(routes);
         new CatalogRoutes(cluster, datacenter).addTo(routes);

@@ -36,7 +36,7 @@ public final class DnsServer implements AutoCloseable {
      * Starts to listen.
      *
      * @param at where; port 0 takes a free one, see {@link #address}
-     * @param ready whether the node has tried to join. Until then, queries get SERVFAIL
+     * @param ready whether the node has the catalog. Until then, queries get SERVFAIL
      * @throws IOException if the address cannot be bound
      */
     public static DnsServer start(InetSocketAddress at, Cluster cluster, Naming naming, BooleanSupplier ready)

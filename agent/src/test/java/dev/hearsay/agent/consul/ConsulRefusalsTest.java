@@ -32,8 +32,18 @@ class ConsulRefusalsTest {
     @AfterEach
     void nothingHasChanged() throws IOException {
         site.token.set("");
+        site.ready.set(true);
         assertTrue(site.get("kv/?keys").json().isEmpty());
         assertTrue(site.get("agent/services").json().isEmpty());
+    }
+
+    @Test
+    void aJoiningAgentSpeaksOnlyForItself() throws IOException {
+        site.ready.set(false);
+        for (String path : List.of("health/service/web", "catalog/services", "kv/k")) {
+            assertEquals(503, site.get(path).status(), path);
+        }
+        assertEquals(200, site.get("agent/services").status());
     }
 
     @ParameterizedTest

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,6 +25,7 @@ final class ConsulSite implements AutoCloseable {
 
     final Cluster cluster;
     final AtomicReference<String> token = new AtomicReference<>("");
+    final AtomicBoolean ready = new AtomicBoolean(true);
     private final ConsulServer server;
 
     ConsulSite(String name) throws IOException {
@@ -33,7 +35,7 @@ final class ConsulSite implements AutoCloseable {
                 .tag("zone", name)
                 .start();
         server = ConsulServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cluster, "dc1", token::get);
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), cluster, "dc1", token::get, ready::get);
     }
 
     record Answer(int status, String head, String body) {

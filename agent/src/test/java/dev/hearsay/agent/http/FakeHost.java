@@ -50,6 +50,11 @@ public final class FakeHost implements RunningAgent {
     }
 
     @Override
+    public boolean hasCatalog() {
+        return notReady.isEmpty();
+    }
+
+    @Override
     public String notReady() {
         return notReady;
     }

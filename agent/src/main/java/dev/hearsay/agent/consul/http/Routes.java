@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -22,16 +23,19 @@ public final class Routes {
     private final Executor loop;
     private final BlockingQueries queries;
     private final Consumer<Request> precondition;
+    private final BooleanSupplier ready;
 
     /**
      * Makes an empty table.
      *
      * @param precondition sees every request first, and may throw {@link Refusal}
+     * @param ready whether the node knows enough for the reads that can block
      */
-    public Routes(Executor loop, BlockingQueries queries, Consumer<Request> precondition) {
+    public Routes(Executor loop, BlockingQueries queries, Consumer<Request> precondition, BooleanSupplier ready) {
         this.loop = loop;
         this.queries = queries;
         this.precondition = precondition;
+        this.ready = ready;
     }
 
     /** Adds a read that is answered at once, without an index. */
@@ -41,7 +45,7 @@ public final class Routes {
 
     /** Adds a read that can block. */
     public void watch(String path, Function<Request, Lookup<?>> handler) {
-        add("GET", path, (request, answer) -> queries.ask(request, handler.apply(request), answer));
+        add("GET", path, (request, answer) -> ask(request, handler.apply(request), answer));
     }
 
     /** Adds a read that can block, and that first needs something from another thread. */
@@ -51,9 +55,7 @@ public final class Routes {
                 "GET",
                 path,
                 (request, answer) -> resume(
-                        first.apply(request),
-                        answer,
-                        value -> queries.ask(request, handler.apply(request, value), answer)));
+                        first.apply(request), answer, value -> ask(request, handler.apply(request, value), answer)));
     }
 
     /** Adds a write. Its future may complete on any thread. */
@@ -71,6 +73,14 @@ public final class Routes {
             answer.completeExceptionally(e);
         }
         return answer;
+    }
+
+    private void ask(Request request, Lookup<?> lookup, CompletableFuture<Reply> answer) {
+        if (!ready.getAsBoolean()) {
+            // A client keeps its instances after an error, and drops them after an empty list.
+            throw new Refusal(503, "The agent is still joining: try again");
+        }
+        queries.ask(request, lookup, answer);
     }
 
     private void dispatch(Request request, CompletableFuture<Reply> answer) {

@@ -25,9 +25,11 @@ final class ServiceRoutes {
     private static final String LIMIT = "most instances to show, 1 to 1000000; all by default";
 
     private final Cluster cluster;
+    private final RunningAgent agent;
 
-    ServiceRoutes(Cluster cluster) {
+    ServiceRoutes(Cluster cluster, RunningAgent agent) {
         this.cluster = cluster;
+        this.agent = agent;
     }
 
     /** A service, by those of its instances that match. */
@@ -128,6 +130,10 @@ final class ServiceRoutes {
     }
 
     private void targets(Exchange exchange) throws IOException, Problem {
+        if (!agent.hasCatalog()) {
+            // Prometheus keeps its targets after an error, and drops them after an empty list.
+            throw new Problem(503, "unavailable", "the agent is still joining: try again", null);
+        }
         List<TargetGroup> groups = requested(exchange).stream()
                 .filter(filter(exchange))
                 .filter(instance -> instance.port() != 0)

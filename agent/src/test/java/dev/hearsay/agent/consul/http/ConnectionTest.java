@@ -29,7 +29,10 @@ class ConnectionTest {
     @BeforeEach
     void start() {
         Routes routes = new Routes(
-                Runnable::run, new BlockingQueries(new EmbeddedChannel().eventLoop(), new IndexClock()), request -> {});
+                Runnable::run,
+                new BlockingQueries(new EmbeddedChannel().eventLoop(), new IndexClock()),
+                request -> {},
+                () -> true);
         routes.command("PUT", "slow", request -> slow);
         routes.command("PUT", "echo", request -> CompletableFuture.completedFuture(Reply.raw(request.body())));
         server = new Connections(

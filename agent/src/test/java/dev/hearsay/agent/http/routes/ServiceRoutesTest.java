@@ -29,13 +29,15 @@ class ServiceRoutesTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
     private Cluster node;
+    private FakeHost host;
     private HttpServer server;
     private JsonNode document;
 
     @BeforeEach
     void start() throws Exception {
         node = Hearsay.builder().name("one").bind("127.0.0.1", 0).start();
-        server = Site.start(node, new FakeHost(node), HttpLimits.DEFAULTS);
+        host = new FakeHost(node);
+        server = Site.start(node, host, HttpLimits.DEFAULTS);
         document = Site.JSON.readTree(text("/v1/openapi.json"));
     }
 
@@ -63,6 +65,12 @@ class ServiceRoutesTest {
         ask(404, "PUT", "/v1/agent/services/web%2F1/maintenance", "");
         ask(404, "PUT", REPORT, "{'status':'passing'}");
         ask(404, "GET", "/v1/services/web", "");
+    }
+
+    @Test
+    void aJoiningAgentNamesNoTargets() throws Exception {
+        host.notReady = "joining";
+        ask(503, "GET", "/v1/sd/prometheus", "");
     }
 
     @Test
