@@ -17,9 +17,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code hearsay services}, after Consul's commands {@code services} and {@code maint}. */
 @Command(
@@ -180,6 +184,9 @@ final class ServicesCommand extends SharedCommand {
             description = "What to do; list if it is left out.")
     private final List<String> words = new ArrayList<>();
 
+    @Spec
+    private @Nullable CommandSpec spec;
+
     private ConfiguredServices definitions = ConfiguredServices.NONE;
 
     ServicesCommand(PrintStream out, PrintStream err) {
@@ -198,6 +205,7 @@ final class ServicesCommand extends SharedCommand {
 
     @Override
     void read() throws UsageException {
+        refuseEmptyValues();
         Map<String, String> flags = registerFlags();
         for (String flag : flags.keySet()) {
             only(flag, true, "register");
@@ -216,6 +224,20 @@ final class ServicesCommand extends SharedCommand {
         }
         if (verb().equals("register") || verb().equals("deregister")) {
             readDefinitions(flags);
+        }
+    }
+
+    /** An unset shell variable must not drop a check, or put the whole member into maintenance. */
+    private void refuseEmptyValues() throws UsageException {
+        if (spec == null) {
+            return; // PlainArguments leaves empty values to picocli.
+        }
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+            String flag = option.shortestName();
+            if ((flag.equals("-id") || flag.equals("-port") || flag.startsWith("-check-"))
+                    && option.stringValues().contains("")) {
+                throw new UsageException(flag + " is empty: give it a value, or leave it out");
+            }
         }
     }
 
@@ -280,7 +302,8 @@ final class ServicesCommand extends SharedCommand {
         List<RpcMap> all = services.instances(arg(0));
         List<RpcMap> shown = all.stream()
                 .filter(instance -> !passingFlag || instance.text("Status").equals("passing"))
-                .filter(instance -> instance.texts("Tags").containsAll(tagFlag))
+                .filter(instance -> tagFlag.stream()
+                        .allMatch(tag -> instance.texts("Tags").stream().anyMatch(tag::equalsIgnoreCase)))
                 .toList();
         ServicePrinter printer = new ServicePrinter(out, json);
         if (arg(0).isEmpty()) {

@@ -62,6 +62,21 @@ class ServicesCommandTest {
     }
 
     @Test
+    void tagsMatchInAnyLetterCase() {
+        type("register -name=web -tag=v1");
+        assertEquals("web  1 passing  v1\n", type("list -tag=V1"));
+    }
+
+    @Test
+    void anEmptyValueIsNotTakenForAMissingFlag() {
+        for (String line :
+                List.of("maintenance -enable -id=", "register -name=a -check-http=", "register -name=a -port=")) {
+            String said = type(line);
+            assertTrue(said.contains("is empty") && said.endsWith("[exit 1]\n"), said);
+        }
+    }
+
+    @Test
     void filesAreRegisteredAndDeregistered(@TempDir Path dir) throws IOException {
         String web = Files.writeString(dir.resolve("web.json"), "{\"service\": {\"name\": \"web\"}}")
                 .toString();
