@@ -18,6 +18,7 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.NodeCluster;
 import dev.hearsay.api.node.Reading;
+import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
@@ -83,6 +84,11 @@ final class AgentCluster implements Cluster {
     @Override
     public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         return node.onRequestAsync(type, handler);
+    }
+
+    @Override
+    public Partitions.Builder partitions() {
+        return node.partitions();
     }
 
     @Override
