@@ -259,7 +259,8 @@ public final class Hearsay {
          *
          * <p>The rule looks at the address that a member announces. The node does not list a member outside, and sends
          * nothing there because a packet asks for it. It does not filter packets: anybody who can reach the port is
-         * still heard. Use {@link #encrypt} against strangers.
+         * still heard. Use {@link #encrypt} against strangers. Connections for requests and topics must also come from
+         * these networks, so include the address of a NAT between members.
          *
          * @throws IllegalArgumentException if a network is malformed, or has bits set behind its length
          */

@@ -86,6 +86,19 @@ class LinksOverSocketsTest {
     }
 
     @Test
+    void aLinkMustComeFromAnAllowedAddress() throws Exception {
+        server = nodes.start(Nodes.builder("server").config(Config.lan()).allow("127.0.0.0/24"));
+        server.onRequest("echo", Request::payload);
+        client = nodes.start(Nodes.builder("client").config(Config.lan()).bind("127.0.1.1", 0));
+        Cluster inside = nodes.start(Nodes.builder("inside").config(Config.lan()));
+        Nodes.join(inside, server);
+        Nodes.join(client, inside);
+        assertTrue(refusal().contains("does not admit this address"));
+        assertEquals(0, Nodes.stat(server, "hearsay.links_opened"));
+        assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
+    }
+
+    @Test
     void aSmallRequestOvertakesALargeOne() throws Exception {
         start(builder -> builder.executor(Runnable::run));
         List<Integer> sizes = new CopyOnWriteArrayList<>();

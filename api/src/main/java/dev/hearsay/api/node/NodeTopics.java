@@ -103,7 +103,7 @@ final class NodeTopics {
                 return promise;
             }
             // An application's codec may reuse its array.
-            byte[] bytes = codec.equals(Codec.BYTES) ? encoded : encoded.clone();
+            byte[] bytes = codec.equals(Codec.BYTES) || codec.equals(Codec.TEXT) ? encoded : encoded.clone();
             cluster.command(() -> topics.publish(name, bytes, failure -> {
                 release.run();
                 if (failure == null) {
@@ -145,7 +145,11 @@ final class NodeTopics {
             return new TopicListener<>() {
                 @Override
                 public void onMessage(TopicMessage<byte[]> raw) {
-                    T payload = codec.decode(raw.payload().clone());
+                    // The log shares the array, which any other codec may change or hand on.
+                    T payload = codec.decode(
+                            codec.equals(Codec.TEXT)
+                                    ? raw.payload()
+                                    : raw.payload().clone());
                     listener.onMessage(new TopicMessage<>(raw.publisher(), raw.session(), raw.sequence(), payload));
                 }
 

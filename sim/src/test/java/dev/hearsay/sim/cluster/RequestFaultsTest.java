@@ -116,6 +116,19 @@ class RequestFaultsTest {
     }
 
     @Test
+    void aLinkThatOwesAReplyDoesNotKeepUnusedOnesFromMakingRoom() {
+        SimulatedClusters pool = echoing(SimulatedClusters.of(9).messages(MessageConfig.DEFAULTS.withMaxLinks(4)));
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        pool.cluster(0).onRequestAsync(RequestType.of("slow"), request -> reply);
+        CompletableFuture<byte[]> call = pool.cluster(1).request("n0", "slow", new byte[0]);
+        for (int to = 2; to < 9; to++) {
+            pool.run(SOON).await(echo(pool, to, 1), SOON);
+        }
+        reply.complete(new byte[3]);
+        assertEquals(3, pool.await(call, SOON).length);
+    }
+
+    @Test
     void linksThatCloseAllTheTimeLoseAndReorderNothing() {
         for (int seed = 1; seed <= 20; seed++) {
             assertEquals(chatter(seed), chatter(seed), "seed " + seed);

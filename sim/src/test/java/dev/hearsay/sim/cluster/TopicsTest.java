@@ -304,6 +304,45 @@ class TopicsTest {
     }
 
     @Test
+    void aLargeMessagePassesNodesWhoseMemoryIsFullOfShorterLogs() {
+        start(SimulatedClusters.of(13).messages(TWO_MIB_RETAINED));
+        IntStream.range(0, pool.size()).forEach(this::fillMemory);
+        publish(0, 500_000);
+        pool.run(SECOND);
+        heard.values().forEach(each -> assertEquals(List.of(1), each.values));
+    }
+
+    @Test
+    void anUnconfirmedMessageOutlastsLaterTraffic() {
+        start(SimulatedClusters.of(2).messages(TWO_MIB_RETAINED));
+        pool.pause(1);
+        publish(0, 500_000);
+        fillMemory(0);
+        pool.resume(1).run(SECOND);
+        assertEquals(List.of(1), at(1).values);
+    }
+
+    private void fillMemory(int node) {
+        for (int i = 0; i < 25; i++) {
+            pool.await(pool.cluster(node).topic("other" + i).publish(new byte[100_000]), SECOND);
+        }
+        assertEquals(2_000_000, (double) figure(node, "bytes_retained"), (2 << 20) - 2_000_000);
+    }
+
+    @Test
+    void theMostSubscriptionsWithTheLongestNamesBecomeKnown() {
+        pool = SimulatedClusters.of(2).together().start();
+        Heard listener = new Heard();
+        String name = "";
+        for (int i = 0; i < Topic.MAX_SUBSCRIPTIONS; i++) {
+            name = "x".repeat(Topic.MAX_NAME_BYTES - 4) + (1000 + i);
+            pool.cluster(1).topic(name).subscribe(listener);
+        }
+        pool.cluster(0).topic(name).publish(new byte[4]);
+        pool.await(() -> listener.values.size() == 1, LONG);
+    }
+
+    @Test
     void theLongestUnusedTopicsAreForgotten() {
         IntStream.range(0, 3000).forEach(i -> pool.cluster(0).topic("t" + i).publish(new byte[0]));
         pool.run(SECOND);

@@ -1,7 +1,6 @@
 package dev.hearsay.api.node.message;
 
 import dev.hearsay.api.message.Request;
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,14 +33,14 @@ final class FrameAssembler {
             byte[] body = new byte[length];
             chunk.get(body);
             links.receiver(kind).onFrame(link, new Frame(kind, head, body));
-        } else if (links.counters.get(Count.LINK_BYTES_PARTIAL) + length > links.config.maxBufferedBytes()) {
+        } else if (links.counters.get(LinkCount.LINK_BYTES_PARTIAL) + length > links.config.maxBufferedBytes()) {
             missing = length - chunk.remaining();
-            links.counters.add(Count.LINK_FRAMES_DROPPED, 1);
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
             links.receiver(kind).onDropped(link, head);
         } else {
             missing = length;
             partial = new Frame(kind, head, new byte[length]);
-            links.counters.add(Count.LINK_BYTES_PARTIAL, length);
+            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, length);
             onMore(chunk);
         }
     }
@@ -69,7 +68,7 @@ final class FrameAssembler {
 
     void clear() {
         if (partial != null) {
-            links.counters.add(Count.LINK_BYTES_PARTIAL, -partial.body().length);
+            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, -partial.body().length);
             partial = null;
         }
     }

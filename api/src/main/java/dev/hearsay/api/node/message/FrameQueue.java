@@ -1,6 +1,5 @@
 package dev.hearsay.api.node.message;
 
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,7 +25,8 @@ final class FrameQueue {
 
     boolean offer(Frame frame) {
         boolean full = bytes >= links.config.maxBytesInFlight()
-                || links.counters.get(Count.LINK_BYTES_QUEUED) + frame.body().length > links.config.maxBufferedBytes();
+                || links.counters.get(LinkCount.LINK_BYTES_QUEUED) + frame.body().length
+                        > links.config.maxBufferedBytes();
         if (full && bytes + weight(frame) > RESERVE_BYTES) {
             return false;
         }
@@ -63,7 +63,7 @@ final class FrameQueue {
                         .array();
         int length = Math.min(Frame.PIECE_BYTES, body.length - offset);
         connection.write(prefix, body, offset, length);
-        links.counters.add(Count.LINK_BYTES_OUT, prefix.length + length);
+        links.counters.add(LinkCount.LINK_BYTES_OUT, prefix.length + length);
         offset += length;
         if (offset == body.length) {
             offset = 0;
@@ -78,7 +78,7 @@ final class FrameQueue {
 
     private void count(long more) {
         bytes += more;
-        links.counters.add(Count.LINK_BYTES_QUEUED, more);
+        links.counters.add(LinkCount.LINK_BYTES_QUEUED, more);
     }
 
     private static long weight(Frame frame) {

@@ -7,7 +7,6 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.Callbacks;
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -55,7 +54,7 @@ final class IncomingCalls {
     }
 
     void onCall(Link link, CallHead head, byte[] body) {
-        links.counters.add(Count.REQUESTS_IN, 1);
+        links.counters.add(LinkCount.REQUESTS_IN, 1);
         Key key = new Key(link, head.id());
         Handler<?, ?> handler = handlers.get(head.text());
         if (handler == null) {
@@ -69,7 +68,9 @@ final class IncomingCalls {
         }
         Sequence sequence = head.type() == CallHead.Type.MESSAGE ? new Sequence(link.member(), head.text()) : null;
         Call<?, ?> call = new Call<>(key, handler, body, sequence);
-        unanswered.put(key, call);
+        if (unanswered.put(key, call) == null) {
+            link.owe(1);
+        }
         if (sequence != null) {
             sequences.computeIfAbsent(sequence, this::newQueue).add(call);
             return;
@@ -86,13 +87,13 @@ final class IncomingCalls {
     }
 
     void onDropped(Link link, long id, String bound) {
-        links.counters.add(Count.REQUESTS_IN, 1);
+        links.counters.add(LinkCount.REQUESTS_IN, 1);
         refuse(new Key(link, id), CallHead.Type.OVERLOADED, bound);
     }
 
     void onCancel(Link link, long id) {
         Call<?, ?> call = unanswered.get(new Key(link, id));
-        if (call != null) {
+        if (call != null && call.takeTurnToAnswer()) {
             call.cancelled = true;
         }
     }
@@ -110,7 +111,7 @@ final class IncomingCalls {
     }
 
     private void refuse(Key key, CallHead.Type type, String reason) {
-        links.counters.add(Count.REQUESTS_IN_FAILED, 1);
+        links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
         if (!key.link().send(new CallHead(type, key.id(), reason).frame(Frame.EMPTY))) {
             key.link().fail("it does not read its replies");
         }
@@ -204,7 +205,7 @@ final class IncomingCalls {
             finish(() -> fail(CallHead.Type.HANDLER_FAILED, reason));
             if (sequence != null) {
                 // The sender of a message does not hear of it.
-                links.counters.add(Count.REQUESTS_IN_FAILED, 1);
+                links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
                 callbacks.failures().failed("message '" + sequence.name() + "' from '" + from() + "'", cause);
             }
         }
@@ -236,7 +237,11 @@ final class IncomingCalls {
         }
 
         private boolean takeTurnToAnswer() {
-            return unanswered.remove(key, this) && !cancelled;
+            if (!unanswered.remove(key, this)) {
+                return false;
+            }
+            key.link().owe(-1);
+            return !cancelled;
         }
     }
 }

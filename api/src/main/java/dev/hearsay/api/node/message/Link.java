@@ -3,7 +3,6 @@ package dev.hearsay.api.node.message;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -45,6 +44,7 @@ public final class Link {
     private Runnable cancelTimer = () -> {};
     private int turn;
     private int holds;
+    private int answersOwed;
     private long chunksOut;
     private long chunksIn;
     private long lastUse;
@@ -97,6 +97,11 @@ public final class Link {
         holds--;
     }
 
+    /** Counts the member's unanswered requests. It would not agree to close while there are any. */
+    void owe(int answers) {
+        answersOwed += answers;
+    }
+
     long lastUse() {
         return lastUse;
     }
@@ -134,7 +139,7 @@ public final class Link {
     }
 
     boolean mayRetire() {
-        return phase == Phase.OPEN && !needed();
+        return phase == Phase.OPEN && answersOwed == 0 && !needed();
     }
 
     /** Proposes to close. */
@@ -256,10 +261,10 @@ public final class Link {
     private void onPiece(byte type, ByteBuffer chunk) {
         chunksIn++;
         lastUse = links.nextUse();
-        links.counters.add(Count.LINK_BYTES_IN, chunk.remaining() + 1L);
+        links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
         int kind = Byte.toUnsignedInt(chunk.get());
         if (kind >= KINDS.length) {
-            links.counters.add(Count.LINK_FRAMES_DROPPED, type == Chunks.FIRST ? 1 : 0);
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, type == Chunks.FIRST ? 1 : 0);
         } else if (type == Chunks.FIRST) {
             assemblers[kind].onFirst(chunk);
         } else {

@@ -6,7 +6,6 @@ import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.api.node.NodeLoop;
 import dev.hearsay.api.node.NodeSetup;
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
@@ -48,7 +47,7 @@ public final class Links {
     final NodeLoop loop;
     final MessageConfig config;
     final long handshakeNanos;
-    final LinkCounters counters = new LinkCounters();
+    final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
 
     private final String self;
     private final Connection.Dialer dialer;
@@ -125,7 +124,7 @@ public final class Links {
     }
 
     /** Returns the counters. Any thread. */
-    public LinkCounters counters() {
+    public Counters<?> counters() {
         return counters;
     }
 
@@ -166,8 +165,8 @@ public final class Links {
     private Link add() {
         Link link = new Link(this);
         all.add(link);
-        counters.add(Count.LINKS, 1);
-        counters.add(Count.LINKS_OPENED, 1);
+        counters.add(LinkCount.LINKS, 1);
+        counters.add(LinkCount.LINKS_OPENED, 1);
         return link;
     }
 
@@ -208,11 +207,11 @@ public final class Links {
     void onClosed(Link link) {
         all.remove(link);
         sending.remove(link.member(), link);
-        counters.add(Count.LINKS, -1);
+        counters.add(LinkCount.LINKS, -1);
     }
 
     void onDown(Link link, String reason) {
-        counters.add(Count.LINKS_FAILED, 1);
+        counters.add(LinkCount.LINKS_FAILED, 1);
         List.copyOf(listeners).forEach(receiver -> receiver.onDown(link, reason));
     }
 }

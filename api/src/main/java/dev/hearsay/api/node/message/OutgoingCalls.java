@@ -9,7 +9,6 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.NodeLoop;
 import dev.hearsay.api.node.Promises;
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ final class OutgoingCalls {
     /** Sends a request, or a message if there is no codec for a reply. Any thread. */
     <R> CompletableFuture<R> start(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> reply) {
         Call<R> call = new Call<>(member, type, body, reply);
-        links.counters.add(Count.REQUESTS_OUT, 1);
+        links.counters.add(LinkCount.REQUESTS_OUT, 1);
         String bound = inFlight.acquire(member, body.length);
         if (bound != null) {
             call.fail(new OverloadedException(member, call + " was not sent: " + bound));
@@ -217,7 +216,7 @@ final class OutgoingCalls {
         }
 
         void fail(Throwable failure) {
-            links.counters.add(Count.REQUESTS_OUT_FAILED, 1);
+            links.counters.add(LinkCount.REQUESTS_OUT_FAILED, 1);
             promises.fail(result, failure);
         }
 

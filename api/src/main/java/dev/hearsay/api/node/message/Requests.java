@@ -9,7 +9,6 @@ import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.Promises;
-import dev.hearsay.api.node.message.LinkCounters.Count;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -53,7 +52,7 @@ public final class Requests implements Links.Receiver {
     public void onFrame(Link link, Frame frame) {
         CallHead head = CallHead.decode(frame.head());
         if (head == null) {
-            links.counters.add(Count.LINK_FRAMES_DROPPED, 1);
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
             return;
         }
         switch (head.type()) {

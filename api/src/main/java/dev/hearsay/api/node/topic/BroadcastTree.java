@@ -1,6 +1,5 @@
 package dev.hearsay.api.node.topic;
 
-import dev.hearsay.api.node.topic.TopicCounters.Count;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -35,7 +34,7 @@ final class BroadcastTree {
         this.context = context;
         this.topic = topic;
         this.id = id;
-        this.log = new MessageLog(context.counters());
+        this.log = new MessageLog(context.retention());
         this.parent = new ParentChoice(context, this);
         this.lastPublished = context.now();
     }
@@ -142,11 +141,11 @@ final class BroadcastTree {
         if (!flowing && awaitsEarlierSession()) {
             parent.forget(edge);
         } else if (head.sequence() == log.next()) {
-            context.counters().add(Count.RECEIVED, 1);
+            context.counters().add(TopicCount.RECEIVED, 1);
             append(body, context.now() - head.detail());
             confirm(edge);
         } else {
-            context.counters().add(Count.DUPLICATES, 1);
+            context.counters().add(TopicCount.DUPLICATES, 1);
         }
         if (!parent.is(edge)) {
             edge.prune();
@@ -210,7 +209,7 @@ final class BroadcastTree {
     /** Drops messages and edges. The position stays, so nothing is delivered twice if the stream comes back. */
     void retire() {
         retired = true;
-        log.shrinkTo(0);
+        log.clear();
         edges.values().forEach(context.scheduler()::cancel);
         edges.values().forEach(parent::forget);
         edges.clear();

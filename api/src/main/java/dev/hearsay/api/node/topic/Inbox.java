@@ -2,7 +2,7 @@ package dev.hearsay.api.node.topic;
 
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.ListenerQueue;
-import dev.hearsay.api.node.topic.TopicCounters.Count;
+import dev.hearsay.api.node.message.Counters;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
@@ -27,7 +27,7 @@ public final class Inbox {
     }
 
     private final TopicListener<byte[]> listener;
-    private final TopicCounters counters;
+    private final Counters<TopicCount> counters;
     private final long maxBytes;
     private final ListenerQueue<String> calls;
     private final Deque<Item> items = new ArrayDeque<>();
@@ -38,7 +38,7 @@ public final class Inbox {
     private long bytes;
     private boolean closed;
 
-    Inbox(TopicListener<byte[]> listener, Callbacks callbacks, TopicCounters counters, long maxBytes) {
+    Inbox(TopicListener<byte[]> listener, Callbacks callbacks, Counters<TopicCount> counters, long maxBytes) {
         this.listener = listener;
         this.counters = counters;
         this.maxBytes = maxBytes;
@@ -100,7 +100,7 @@ public final class Inbox {
         StreamId stream = item.stream;
         if (item.payload == null) {
             Gap gap = new Gap(stream.publisher(), stream.session(), item.first, item.last);
-            counters.add(Count.MISSED, gap.count());
+            counters.add(TopicCount.MISSED, gap.count());
             listener.onGap(gap);
         } else {
             listener.onMessage(new TopicMessage<>(stream.publisher(), stream.session(), item.first, item.payload));

@@ -81,7 +81,12 @@ final class LocalTopic {
         if (subscribers.isEmpty()) {
             outcome.accept(null);
         } else {
-            confirmations.await(own.log().next() - 1, outcome);
+            MessageLog log = own.log();
+            log.countUnconfirmed(1);
+            confirmations.await(log.next() - 1, failure -> {
+                log.countUnconfirmed(-1);
+                outcome.accept(failure);
+            });
         }
     }
 

@@ -2,7 +2,6 @@ package dev.hearsay.api.node.topic;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.topic.TopicCounters.Count;
 import dev.hearsay.api.topic.Topic;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,19 +12,20 @@ final class MessageLog {
     private static final int OVERHEAD_BYTES = 128;
 
     @SuppressWarnings("ArrayRecordComponent") // Never compared, and shared with frames to save a copy.
-    record Kept(byte[] payload, long published) {}
+    record Kept(byte[] payload, long published, long position) {}
 
-    private final TopicCounters counters;
+    private final Retention retention;
     private final Map<Long, Kept> messages = new TreeMap<>();
     private long first;
     private long next;
     private long bytes;
+    private long unconfirmed;
 
     /** No message before the first was published later than this. */
     private long horizon;
 
-    MessageLog(TopicCounters counters) {
-        this.counters = counters;
+    MessageLog(Retention retention) {
+        this.retention = retention;
     }
 
     static long weight(byte[] payload) {
@@ -54,15 +54,24 @@ final class MessageLog {
 
     /** Empties the log and continues at a sequence, whose predecessors were published by the given time. */
     void restartAt(long sequence, long time) {
-        shrinkTo(0);
+        clear();
         first = sequence;
         next = sequence;
         horizon = time;
     }
 
     void append(byte[] payload, long published) {
-        messages.put(next++, new Kept(payload, published));
-        count(weight(payload));
+        messages.put(next++, new Kept(payload, published, retention.add(weight(payload))));
+        bytes += weight(payload);
+    }
+
+    /** Changes how many of the newest messages wait for a confirmation. */
+    void countUnconfirmed(int more) {
+        unconfirmed += more;
+    }
+
+    boolean allUnconfirmed() {
+        return next - first <= unconfirmed;
     }
 
     /** Returns the first message that may have been published since the time; 1 if the log does not reach back so far. */
@@ -92,20 +101,16 @@ final class MessageLog {
         }
     }
 
-    void shrinkTo(long maxBytes) {
-        while (first < next && bytes > maxBytes) {
+    void clear() {
+        while (first < next) {
             dropOldest();
         }
     }
 
-    private void dropOldest() {
+    void dropOldest() {
         Kept oldest = requireNonNull(messages.remove(first++));
         horizon = oldest.published;
-        count(-weight(oldest.payload));
-    }
-
-    private void count(long more) {
-        bytes += more;
-        counters.add(Count.BYTES_RETAINED, more);
+        bytes -= weight(oldest.payload);
+        retention.remove(weight(oldest.payload));
     }
 }

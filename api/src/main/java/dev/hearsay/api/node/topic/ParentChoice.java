@@ -1,6 +1,5 @@
 package dev.hearsay.api.node.topic;
 
-import dev.hearsay.api.node.topic.TopicCounters.Count;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
@@ -142,6 +141,6 @@ final class ParentChoice {
         graftedAt = context.now();
         behindSince = graftedAt;
         edge.graft(tree.subscribedAt());
-        context.counters().add(Count.GRAFTS, 1);
+        context.counters().add(TopicCount.GRAFTS, 1);
     }
 }

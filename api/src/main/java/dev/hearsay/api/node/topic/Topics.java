@@ -6,13 +6,12 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.node.Callbacks;
 import dev.hearsay.api.node.NodeLoop;
+import dev.hearsay.api.node.message.Counters;
 import dev.hearsay.api.node.message.Frame;
 import dev.hearsay.api.node.message.Link;
 import dev.hearsay.api.node.message.Links;
-import dev.hearsay.api.node.topic.TopicCounters.Count;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,8 +45,13 @@ public final class Topics implements Links.Receiver {
 
     /** Starts nothing. Any thread. */
     public Topics(NodeLoop loop, Links links, Directory directory, MessageConfig config) {
-        this.context =
-                new TopicContext(loop, directory, new FrameScheduler(loop, links, this::onLoss), new TopicCounters());
+        Counters<TopicCount> counters = new Counters<>("hearsay.topic_", TopicCount.class);
+        this.context = new TopicContext(
+                loop,
+                directory,
+                new FrameScheduler(loop, links, this::onLoss),
+                counters,
+                new Retention(counters, retainedBytes(config)));
         this.links = links;
         this.config = config;
     }
@@ -64,7 +68,7 @@ public final class Topics implements Links.Receiver {
 
     /** Adds the figures to a node's statistics. Any thread. */
     public void addFigures(Map<String, Object> stats) {
-        context.counters().forEach(stats::put);
+        context.counters().addTo(stats);
     }
 
     /** Publishes a payload, which must not change afterwards. */
@@ -75,7 +79,7 @@ public final class Topics implements Links.Receiver {
                     "cannot publish to '" + name + "': at most " + MAX_TOPICS + " topics may be in use at once"));
             return;
         }
-        context.counters().add(Count.PUBLISHED, 1);
+        context.counters().add(TopicCount.PUBLISHED, 1);
         use(name).publish(payload, outcome);
         evict();
     }
@@ -117,7 +121,7 @@ public final class Topics implements Links.Receiver {
         TopicHead head = frame.body().length > Topic.MAX_BYTES ? null : TopicHead.decode(frame.head());
         LocalTopic topic = head == null ? null : topics.get(head.stream().topic());
         if (head == null || topic == null || !topic.onFrame(link.member(), head, frame.body())) {
-            context.counters().add(Count.FRAMES_DROPPED, 1);
+            context.counters().add(TopicCount.FRAMES_DROPPED, 1);
         }
         evict();
     }
@@ -163,14 +167,9 @@ public final class Topics implements Links.Receiver {
         return topic;
     }
 
-    /** The longest log gives way, so a busy stream does not wipe out the history of a quiet one. */
     private void evict() {
-        while (context.counters().get(Count.BYTES_RETAINED) > retainedBytes(config)) {
-            MessageLog longest = trees().stream()
-                    .map(BroadcastTree::log)
-                    .max(Comparator.comparingLong(MessageLog::bytes))
-                    .orElseThrow();
-            longest.shrinkTo(longest.bytes() - longest.bytes() / 16);
+        if (context.retention().exceeded()) {
+            context.retention().evict(trees().stream().map(BroadcastTree::log).toList());
         }
     }
 
