@@ -4,6 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import dev.hearsay.api.Admission;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
@@ -45,9 +49,17 @@ class SnapshotKeeperTest {
         first.closed().get(20, TimeUnit.SECONDS);
         other.event("missed", new byte[0]).get(5, TimeUnit.SECONDS);
 
-        Cluster second = nodes.start(remembering(false));
+        // The node rejoins by itself, and could hear the event before the listener is there.
+        CompletableFuture<Optional<String>> listening = new CompletableFuture<>();
+        Cluster second = nodes.start(remembering(false).admission(new Admission() {
+            @Override
+            public Optional<String> refuseMerge(List<ClusterMember> members) {
+                return listening.join();
+            }
+        }));
         List<String> again = new CopyOnWriteArrayList<>();
         second.onUserEvent(event -> again.add(event.name()));
+        listening.complete(Optional.empty());
         Nodes.awaitAlive(List.of(other, second), 2);
         Await.until(() -> "the event missed, of " + again, () -> again.equals(List.of("missed")));
     }
