@@ -190,6 +190,7 @@
       -Xep:VoidUsed:OFF</errorprone.checks>
     <!-- They take most of the compiler's time and change nothing in its result: -Dcompiler.checks=-g builds without them. -->
     <compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hearsay</compiler.checks>
+    <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
   </properties>
 
   <dependencyManagement>
@@ -630,7 +631,7 @@
                   <arg>-Xlint:all,-classfile,-options,-processing,-serial${lint.of.newer.jdks}</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</arg>
+                  <arg>${test.compiler.checks}</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -948,6 +949,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <id>without-compiler-checks</id>
+      <activation>
+        <property>
+          <name>compiler.checks</name>
+          <value>-g</value>
+        </property>
+      </activation>
+      <properties>
+        <test.compiler.checks>-g</test.compiler.checks>
+      </properties>
     </profile>
     <profile>
       <id>jdk-21-or-newer</id>

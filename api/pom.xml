@@ -14,7 +14,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.metrics,dev.hearsay.api.node.service,dev.hearsay.api.node.state</internal.packages>
+    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.message,dev.hearsay.api.node.metrics,dev.hearsay.api.node.partition,dev.hearsay.api.node.service,dev.hearsay.api.node.state,dev.hearsay.api.node.topic</internal.packages>
   </properties>
 
   <dependencies>
@@ -67,7 +67,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.api</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.api,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.partition,dev.hearsay.api.service</Public-Packages>
+              <Public-Packages>dev.hearsay.api,dev.hearsay.api.message,dev.hearsay.api.metrics,dev.hearsay.api.partition,dev.hearsay.api.service,dev.hearsay.api.topic</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>
