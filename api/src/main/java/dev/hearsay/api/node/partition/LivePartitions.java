@@ -36,6 +36,7 @@ final class LivePartitions implements Partitions {
     private volatile boolean closed;
     private Set<String> warned = new TreeSet<>();
     private boolean scheduled;
+    private boolean leaving;
     private long nextRefresh;
 
     LivePartitions(
@@ -59,6 +60,7 @@ final class LivePartitions implements Partitions {
 
     /** On the loop: completes when the node may leave. */
     CompletableFuture<Void> leave(long atMostNanos) {
+        leaving = true;
         return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(atMostNanos);
     }
 
@@ -97,7 +99,9 @@ final class LivePartitions implements Partitions {
             watches.forEach(watch -> watch.queue.offer(after));
         }
         nextRefresh = host.loop().nanoTime() + pause;
-        warn(after.warnings());
+        if (!leaving) {
+            warn(after.warnings());
+        }
         if (handover != null) {
             handover.follow(after);
         }
