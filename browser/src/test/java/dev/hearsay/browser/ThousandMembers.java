@@ -111,6 +111,11 @@ final class ThousandMembers implements AutoCloseable {
     private RunningAgent host() {
         return new RunningAgent() {
             @Override
+            public boolean hasCatalog() {
+                return true;
+            }
+
+            @Override
             public void exit() {
                 clock.shutdownNow();
             }
