@@ -97,7 +97,7 @@ public final class Gossip {
             return false;
         }
         boolean sent = false;
-        for (Member member : Sampling.pick(table, config.gossipFanout(), random, m -> worthTelling(m, now))) {
+        for (Member member : targets(now)) {
             List<Message> parts = new ArrayList<>();
             dissemination.take(budget(filledBytes()), urgent, parts);
             if (parts.isEmpty()) {
@@ -107,6 +107,26 @@ public final class Gossip {
             sent = true;
         }
         return sent;
+    }
+
+    /**
+     * Picks the members for one round. An update is sent only a few times. When most members are gone, they would use up those sends, and
+     * the survivors would miss each other's news. So the live go first then.
+     */
+    private List<Member> targets(long now) {
+        List<Member> picked = Sampling.pick(table, config.gossipFanout(), random, m -> worthTelling(m, now));
+        if (table.live() <= 1 || table.size() < 2 * table.live()) {
+            return picked;
+        }
+        List<Member> gone = new ArrayList<>(picked);
+        gone.removeIf(member -> member.state().live());
+        if (gone.size() <= 1) {
+            return picked;
+        }
+        List<Member> targets = new ArrayList<>(Sampling.pickLive(
+                table, picked.size() - 1, random, m -> !m.name().equals(self)));
+        targets.addAll(gone);
+        return targets.subList(0, Math.min(picked.size(), targets.size()));
     }
 
     /**
