@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("70cd5c574aedd6ad", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("274f2783b6b315bc", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
