@@ -324,6 +324,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public <T> Topic<T> topic(String name, Codec<T> codec) {
+        requireNonNull(name, "name is null");
+        requireNonNull(codec, "codec is null");
         return nodeTopics().topic(name, codec);
     }
 

@@ -59,7 +59,7 @@ final class NodeTopics {
     }
 
     <T> Topic<T> topic(String name, Codec<T> codec) {
-        byte[] bytes = requireNonNull(name, "name is null").getBytes(UTF_8);
+        byte[] bytes = name.getBytes(UTF_8);
         if (bytes.length == 0 || bytes.length > Topic.MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
                     "topic name has " + bytes.length + " bytes: must have 1 to " + Topic.MAX_NAME_BYTES);
@@ -70,7 +70,7 @@ final class NodeTopics {
         if (!cluster.self().capabilities().contains(Capability.STATE)) {
             throw new IllegalStateException("topics need shared state, which this node runs without");
         }
-        return new Typed<>(name, requireNonNull(codec, "codec is null"));
+        return new Typed<>(name, codec);
     }
 
     private final class Typed<T> implements Topic<T> {
