@@ -402,6 +402,10 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     private NodeTopics nodeTopics() {
+        NodeTopics made = topics;
+        if (made != null) {
+            return made;
+        }
         synchronized (setup) {
             if (topics == null) {
                 topics = new NodeTopics(this, setup.messages());
@@ -438,13 +442,16 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public CompletableFuture<Optional<Duration>> roundTrip(String one, String other) {
         requireNonNull(one, "one is null");
         requireNonNull(other, "other is null");
-        return ask((node, now) -> {
-            Coordinate from = node.coordinate(one);
-            Coordinate to = node.coordinate(other);
-            return from == null || to == null || !from.compatible(to)
-                    ? Optional.empty()
-                    : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
-        });
+        return ask((node, now) -> estimate(node, one, other));
+    }
+
+    /** On the loop: the round trip between two members, if their coordinates tell it. */
+    static Optional<Duration> estimate(Node node, String one, String other) {
+        Coordinate from = node.coordinate(one);
+        Coordinate to = node.coordinate(other);
+        return from == null || to == null || !from.compatible(to)
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
     }
 
     @Override

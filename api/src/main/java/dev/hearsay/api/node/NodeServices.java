@@ -16,9 +16,8 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.coordinate.Coordinate;
-import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.EntryId;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -68,10 +67,7 @@ final class NodeServices implements Services {
     /** On the loop: publishes what has changed. */
     void endTurn() {
         catalog.refresh(cluster.shared().entries());
-        Member self = cluster.driver.member(cluster.name());
-        if (self != null) {
-            registry.onIncarnation(self.incarnation());
-        }
+        registry.confirm(cluster.name());
     }
 
     /** On the loop: the node has stopped. */
@@ -132,9 +128,9 @@ final class NodeServices implements Services {
         if (member.equals(cluster.name())) {
             return Long.MIN_VALUE;
         }
-        Coordinate from = node.coordinate(cluster.name());
-        Coordinate to = node.coordinate(member);
-        return from == null || to == null || !from.compatible(to) ? Long.MAX_VALUE : from.distanceNanos(to);
+        return NodeCluster.estimate(node, cluster.name(), member)
+                .map(Duration::toNanos)
+                .orElse(Long.MAX_VALUE);
     }
 
     @Override

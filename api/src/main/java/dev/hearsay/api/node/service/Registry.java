@@ -8,6 +8,7 @@ import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Write;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -169,8 +170,9 @@ public final class Registry {
     }
 
     /** Confirms the services under a new incarnation. Members that took this one for failed wait for that. */
-    public void onIncarnation(long incarnation) {
-        if (incarnation != confirmed && !offers.isEmpty() && unannounced.add(Services.WHOLE_MEMBER)) {
+    public void confirm(String ownName) {
+        Member self = offers.isEmpty() ? null : loop.member(ownName);
+        if (self != null && self.incarnation() != confirmed && unannounced.add(Services.WHOLE_MEMBER)) {
             loop.execute(() -> announceOrRetry(Services.WHOLE_MEMBER));
         }
     }

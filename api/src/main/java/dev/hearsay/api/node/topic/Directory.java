@@ -57,7 +57,6 @@ public final class Directory {
         return cluster.members().stream()
                 .map(ClusterMember::name)
                 .filter(member -> subscription(member, topic) != null)
-                .sorted()
                 .toList();
     }
 
