@@ -38,7 +38,7 @@ final class EarlierVersion {
             } finally {
                 store.closeImmediately();
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | AssertionError e) {
             log.debug("state store {}: has no earlier version: {}", file, DiskFault.describe(e));
         } finally {
             Files.deleteIfExists(scratch);

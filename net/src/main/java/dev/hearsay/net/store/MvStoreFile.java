@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
@@ -42,6 +43,9 @@ final class MvStoreFile implements EntryStore {
     private static final String REPLICAS_MARK = "replicas";
     private static final String SYNCED_MARK = "synced";
 
+    /** 1 if there are entries. The library takes a map whose root it cannot find for an empty one. */
+    private static final String FILLED_MARK = "filled";
+
     /** The version that the disk was last asked to have. */
     static final String ON_DISK_MARK = "disk";
 
@@ -62,6 +66,7 @@ final class MvStoreFile implements EntryStore {
     private final Path file;
     private final boolean sync;
     private final boolean wentBack;
+    private final boolean mapLost;
     private @Nullable MVStore store;
     private MVMap<byte[], byte[]> entries;
     private @Nullable MVMap<String, String> marks;
@@ -87,11 +92,13 @@ final class MvStoreFile implements EntryStore {
         try {
             long versionBefore = FileHeader.version(opened.getFileStore());
             requireOwn(opened);
+            boolean unnamed = opened.getCurrentVersion() > 0 && !(opened.hasMap(ENTRIES) && opened.hasMap(MARKS));
             onDisk(opened);
             entries = entries(opened);
             marks = marksIfSound(opened);
             checkFormat();
             wentBack = opened.getCurrentVersion() < versionBefore;
+            mapLost = unnamed || (entries.isEmpty() && number(FILLED_MARK) > 0);
         } catch (RuntimeException | Error e) {
             opened.closeImmediately();
             throw e;
@@ -122,10 +129,20 @@ final class MvStoreFile implements EntryStore {
 
     /** The library is widely used, for databases, too. */
     private void requireOwn(MVStore opened) {
-        Set<String> maps = opened.getMapNames();
-        if (!maps.isEmpty() && maps.stream().noneMatch(name -> name.startsWith(OWN))) {
+        // The table of contents is compressed and has no checksum: one flipped bit can change every name in it.
+        if (!opened.getMapNames().isEmpty()
+                && opened.getMetaMap().entrySet().stream().noneMatch(row -> namesOwnMap(row.toString()))) {
             throw foreign(file);
         }
+    }
+
+    /** Whether the text has the name of our entries, but for one letter at most. */
+    private static boolean namesOwnMap(String text) {
+        return IntStream.rangeClosed(0, text.length() - ENTRIES.length())
+                .anyMatch(at -> IntStream.range(0, ENTRIES.length())
+                                .filter(i -> text.charAt(at + i) != ENTRIES.charAt(i))
+                                .count()
+                        <= 1);
     }
 
     /** Another program's file is neither written to nor moved away. */
@@ -204,6 +221,10 @@ final class MvStoreFile implements EntryStore {
                     "state store {}: its end is missing; what was written last is lost here, and will come from others",
                     file);
         }
+        if (mapLost) {
+            log.warn("state store {}: its table of contents is damaged; what is lost here will come from others", file);
+        }
+        boolean incomplete = wentBack || mapLost;
         RecordReader reading = new RecordReader(entries, bytes());
         List<Entry> all = reading.all();
         if (reading.damaged() > 0) {
@@ -214,8 +235,8 @@ final class MvStoreFile implements EntryStore {
                     reading.reason(),
                     all.size());
         }
-        Marks read = new Marks(numbers(REPLICAS_MARK), wentBack ? 0 : number(SYNCED_MARK));
-        return new Kept(all, read, reading.damaged() + (wentBack ? 1 : 0) + (marksDamaged ? 1 : 0));
+        Marks read = new Marks(numbers(REPLICAS_MARK), incomplete ? 0 : number(SYNCED_MARK));
+        return new Kept(all, read, reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0));
     }
 
     @Override
@@ -239,6 +260,7 @@ final class MvStoreFile implements EntryStore {
                     entries.remove(EntryRecord.key(id));
                 }
             });
+            beside.put(FILLED_MARK, entries.isEmpty() ? "0" : "1");
             open.commit();
             if (sync || bytes() > bytesOnDisk + UNSYNCED_BYTES) {
                 onDisk(open);
@@ -355,12 +377,12 @@ final class MvStoreFile implements EntryStore {
     }
 
     /** Whether the file could not be opened because somebody else has it. */
-    static boolean inUse(RuntimeException e) {
+    static boolean inUse(Throwable e) {
         return e instanceof MVStoreException known && known.getErrorCode() == DataUtils.ERROR_FILE_LOCKED;
     }
 
     /** Whether the file is in a format of a later version of the library. */
-    static boolean newer(RuntimeException e) {
+    static boolean newer(Throwable e) {
         return e instanceof MVStoreException known && known.getErrorCode() == DataUtils.ERROR_UNSUPPORTED_FORMAT;
     }
 }

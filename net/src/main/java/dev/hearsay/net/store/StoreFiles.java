@@ -56,7 +56,7 @@ final class StoreFiles {
             return writeAnew(file, sync, kept);
         } catch (HearsayException e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             requireDamage(file, there, e);
             log.warn("state store {}: cannot be opened: {}", file, e.getMessage());
             return writeAnew(file, sync, new Kept(List.of(), Marks.NONE, 1));
@@ -73,7 +73,7 @@ final class StoreFiles {
     }
 
     /** Throws unless it is the content of the file that is in the way. */
-    private static void requireDamage(Path file, boolean there, RuntimeException e) {
+    private static void requireDamage(Path file, boolean there, Throwable e) {
         if (MvStoreFile.inUse(e)) {
             throw new HearsayException("the state store " + file + " is in use: each node needs a file of its own", e);
         }

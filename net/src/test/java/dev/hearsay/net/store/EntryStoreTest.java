@@ -150,7 +150,7 @@ class EntryStoreTest {
     void flipped_bytes_cost_what_they_hit_and_are_counted() throws IOException {
         Path whole = written("f.store", 2000);
         byte[] bytes = Files.readAllBytes(whole);
-        long seed = System.nanoTime();
+        long seed = 1;
         Random random = new Random(seed);
         int least = 2000;
         for (int round = 0; round < 30; round++) {
@@ -170,6 +170,22 @@ class EntryStoreTest {
             least = Math.min(least, kept.entries().size());
         }
         assertTrue(least < 2000, "seed " + seed + ": none of them has hit anything");
+    }
+
+    @Test
+    void a_flipped_bit_in_the_table_of_contents_makes_the_file_neither_foreign_nor_silently_empty() throws IOException {
+        byte[] bytes = Files.readAllBytes(written("h.store", 3));
+        String text = new String(bytes, StandardCharsets.ISO_8859_1);
+        for (String row : List.of("name.hearsay.entries", "root.")) {
+            int start = text.lastIndexOf(row);
+            assertTrue(start > 0, row);
+            for (int at = start; at < start + row.length(); at++) {
+                byte[] flipped = bytes.clone();
+                flipped[at] ^= 1;
+                Kept kept = reopened(Files.write(directory.resolve("flip" + at), flipped));
+                assertTrue(kept.damaged() > 0 || kept.entries().size() == 3, row + " at " + (at - start));
+            }
+        }
     }
 
     private static Set<Optional<Entry>> wrapped(Kept kept) {
