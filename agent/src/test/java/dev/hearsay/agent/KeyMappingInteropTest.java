@@ -10,10 +10,9 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Ring;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.Ports;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
@@ -44,10 +43,7 @@ class KeyMappingInteropTest {
 
     @Test
     void nginxPicksTheServerOfTheRing() throws Exception {
-        int port;
-        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getByName("127.95.26.1"))) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         Ring.Builder ring = Ring.ketama();
         StringBuilder upstream = new StringBuilder();
         StringBuilder listen = new StringBuilder();

@@ -248,7 +248,7 @@ class HostilePeersTest {
             throws Exception {
         String key = GossipKey.of(new byte[32]).toBase64();
         List<byte[]> recorded = new CopyOnWriteArrayList<>();
-        InetSocketAddress real = free();
+        InetSocketAddress real = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
         try (DatagramSocket tap = loopback()) {
             // A place on the path: what is sent to the first node goes through the tap.
             Cluster first = nodes.start(Nodes.builder("enc-0")
@@ -305,12 +305,6 @@ class HostilePeersTest {
     }
 
     /** An address that nobody had a moment ago. */
-    private static InetSocketAddress free() throws IOException {
-        try (DatagramSocket socket = loopback()) {
-            return (InetSocketAddress) socket.getLocalSocketAddress();
-        }
-    }
-
     private Message decoded(byte[] packet) throws Exception {
         return codec.decode(packet, 0, packet.length);
     }

@@ -36,7 +36,7 @@ class JoinTest {
     void each_seed_gets_a_result_of_its_own_in_the_order_of_the_seeds() throws Exception {
         Cluster seed = nodes.start("seed");
         Cluster node = nodes.start("node");
-        String dead = "127.0.0.1:" + freePort();
+        String dead = "127.0.0.1:" + Ports.free();
 
         JoinResult result = node.join(dead, Nodes.address(seed), "nope.invalid", "seed/" + Nodes.address(seed))
                 .get(20, TimeUnit.SECONDS);
@@ -186,12 +186,6 @@ class JoinTest {
             Throwable failure = join.handle((result, thrown) -> thrown).get(20, TimeUnit.SECONDS);
             assertEquals("node 'closing' is closed", failure.getMessage());
             assertFalse(node.leave().handle((left, thrown) -> thrown == null).get(20, TimeUnit.SECONDS));
-        }
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = Nodes.silent()) {
-            return socket.getLocalPort();
         }
     }
 }

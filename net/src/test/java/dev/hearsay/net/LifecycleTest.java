@@ -75,14 +75,14 @@ class LifecycleTest {
 
     @Test
     void a_udp_port_in_use_is_one_clear_line() throws Exception {
-        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+        try (DatagramSocket taken = new DatagramSocket(Ports.free(), InetAddress.getLoopbackAddress())) {
             assertRefused(taken.getLocalPort(), "UDP");
         }
     }
 
     @Test
     void a_tcp_port_in_use_is_one_clear_line() throws Exception {
-        try (ServerSocket taken = Nodes.silent()) {
+        try (ServerSocket taken = new ServerSocket(Ports.free(), 1, InetAddress.getLoopbackAddress())) {
             assertRefused(taken.getLocalPort(), "TCP");
         }
     }

@@ -27,7 +27,7 @@ final class PortMapping implements AutoCloseable {
 
     PortMapping() throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
-        tcp = new ServerSocket(0, 50, loopback);
+        tcp = new ServerSocket(Ports.free(), 50, loopback);
         udp = new DatagramSocket(tcp.getLocalPort(), loopback);
     }
 

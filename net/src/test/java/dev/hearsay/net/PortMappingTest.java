@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.MemberEvent;
-import java.io.IOException;
-import java.net.ServerSocket;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +20,7 @@ class PortMappingTest {
     void a_node_behind_port_mapping_is_probed_answered_and_seen_to_fail_at_the_port_it_advertises() throws Exception {
         try (Nodes nodes = new Nodes();
                 PortMapping mapping = new PortMapping()) {
-            int listening = freePort();
+            int listening = Ports.free();
             Cluster inside = nodes.start(Nodes.builder("inside")
                     .bind("127.0.0.1", listening)
                     .advertise("localhost", mapping.port())
@@ -48,13 +46,6 @@ class PortMappingTest {
 
             mapping.breakDown();
             Nodes.awaitStatus(a, "inside", Status.FAILED);
-        }
-    }
-
-    /** The port that the kernel would choose next time, too, unless somebody else is quicker. */
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
         }
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,8 +24,8 @@ class SeedsTest {
 
     @Test
     void nodes_with_the_same_seeds_meet_whoever_starts_first() throws Exception {
-        String first = "127.0.0.1:" + freePort();
-        String second = "127.0.0.1:" + freePort();
+        String first = "127.0.0.1:" + Ports.free();
+        String second = "127.0.0.1:" + Ports.free();
 
         Cluster one = nodes.start(at("one", first).seeds(first, second));
         Cluster two = nodes.start(at("two", second).seeds(first, second));
@@ -37,8 +36,8 @@ class SeedsTest {
     @Test
     void one_that_reaches_only_itself_goes_on_asking() throws Exception {
         List<JoinResult> asked = new CopyOnWriteArrayList<>();
-        String other = "127.0.0.1:" + freePort();
-        String own = "127.0.0.1:" + freePort();
+        String other = "127.0.0.1:" + Ports.free();
+        String own = "127.0.0.1:" + Ports.free();
         Seeds seeds = new Seeds(List.of(own, other), Duration.ofMillis(50), false, asked::add);
         Cluster node = nodes.start(at("patient", own));
         node.seeds(seeds);
@@ -61,11 +60,5 @@ class SeedsTest {
     private static dev.hearsay.Hearsay.Builder at(String name, String address) {
         String[] parts = address.split(":");
         return Nodes.builder(name).bind(parts[0], Integer.parseInt(parts[1]));
-    }
-
-    private static int freePort() throws Exception {
-        try (ServerSocket socket = Nodes.silent()) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -9,13 +9,13 @@ import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.net.Ports;
 import dev.hearsay.wire.Capability;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -159,10 +159,7 @@ class CliTest {
 
     @Test
     void withoutAnAgentTheErrorSaysHowToStartOne() throws IOException {
-        int free;
-        try (ServerSocket socket = new ServerSocket(0)) {
-            free = socket.getLocalPort();
-        }
+        int free = Ports.free();
         assertEquals(1, run("members", "-rpc-addr=127.0.0.1:" + free));
         assertEquals(
                 "Error connecting to Hearsay agent at 127.0.0.1:" + free

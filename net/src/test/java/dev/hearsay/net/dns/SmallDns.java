@@ -1,5 +1,6 @@
 package dev.hearsay.net.dns;
 
+import dev.hearsay.net.Ports;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -42,7 +43,7 @@ public final class SmallDns implements AutoCloseable {
 
     /** Listens on a free port of 127.0.0.1. */
     public SmallDns() throws IOException {
-        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free()));
     }
 
     private SmallDns(InetSocketAddress address) throws IOException {

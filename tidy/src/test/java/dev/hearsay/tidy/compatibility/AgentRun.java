@@ -2,11 +2,11 @@ package dev.hearsay.tidy.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.net.Ports;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,8 +31,8 @@ final class AgentRun implements AutoCloseable {
     private final DatagramSocket figures = new DatagramSocket(0, InetAddress.getLoopbackAddress());
     private final Path log = Files.createTempFile("agent-", ".log");
     private final Path config = Files.createTempFile("agent-", ".json");
-    private final String http = freePort();
-    private final String rpc = freePort();
+    private final String http = freeAddress();
+    private final String rpc = freeAddress();
     private final Process process;
 
     /** Starts it, and waits until it answers. */
@@ -49,7 +49,7 @@ final class AgentRun implements AutoCloseable {
                 "agent",
                 "-stop-with-parent",
                 "-node=one",
-                "-bind=" + freePort(),
+                "-bind=" + freeAddress(),
                 "-rpc-addr=" + rpc,
                 "-http-addr=" + http,
                 "-config-file=" + config));
@@ -128,9 +128,7 @@ final class AgentRun implements AutoCloseable {
         return answer.body();
     }
 
-    private static String freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return "127.0.0.1:" + socket.getLocalPort();
-        }
+    private static String freeAddress() {
+        return "127.0.0.1:" + Ports.free();
     }
 }
