@@ -59,29 +59,60 @@ final class CallbackThreads extends ThreadPoolExecutor {
      * already has, and then wakes a thread once.
      */
     BatchingExecutor from(EventLoop loop) {
-        return new BatchingExecutor() {
-            /** On the loop: whether a wake-up is among its tasks. */
-            private boolean due;
+        return new FromLoop(loop);
+    }
 
-            @Override
-            public void execute(Runnable task) {
-                enqueue(task);
-                if (!endsSoon(loop)) {
-                    wake();
-                } else if (!due) {
-                    due = true;
-                    loop.execute(() -> {
-                        due = false;
-                        wake();
-                    });
-                }
-            }
+    /** Its fields belong to the loop. */
+    private final class FromLoop implements BatchingExecutor {
+        private final EventLoop loop;
+        private final SpinWait reply = new SpinWait(System::nanoTime);
 
-            @Override
-            public void flush() {
+        /** Whether a wake-up is among the loop's tasks. */
+        private boolean due;
+
+        private int repliesDue;
+
+        FromLoop(EventLoop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            submit(task, 0);
+        }
+
+        @Override
+        public void executeForReply(Runnable task) {
+            submit(task, 1);
+        }
+
+        @Override
+        public void flush() {
+            wake();
+        }
+
+        private void submit(Runnable task, int replies) {
+            enqueue(task);
+            if (!endsSoon(loop)) {
                 wake();
+                return;
             }
-        };
+            repliesDue += replies;
+            if (!due) {
+                due = true;
+                loop.execute(this::endBatch);
+            }
+        }
+
+        private void endBatch() {
+            due = false;
+            wake();
+            // Several replies are better sent together.
+            if (repliesDue == 1 && loop instanceof SingleThreadEventExecutor tasks) {
+                reply.until(() -> tasks.pendingTasks() > 0);
+            }
+            repliesDue = 0;
+        }
     }
 
     /** Whether the loop itself calls, and will soon have run all its tasks. */

@@ -6,4 +6,7 @@ import java.util.concurrent.Executor;
 public interface BatchingExecutor extends Executor {
     /** Starts the tasks that were held back. Any thread. */
     void flush();
+
+    /** Like {@link #execute}, for a task that gives the loop a reply to send. An idle loop may stay awake for it. */
+    void executeForReply(Runnable task);
 }

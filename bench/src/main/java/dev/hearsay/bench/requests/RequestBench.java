@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 
 /** Measures all contenders in turn, round after round, so that they share the machine's noise. Prints the median round. */
 public final class RequestBench {
-    private static final int WARM_UP_ROUNDS = 8;
+    private static final int WARM_UP_ROUNDS = 24;
     private static final int WINDOW = 256;
-    private static final long SLICE_NANOS = 300_000_000;
+    private static final long SLICE_NANOS = 100_000_000;
 
     private final byte[] large = new byte[Request.MAX_BYTES];
     private final List<Row> rows = new ArrayList<>();
@@ -43,9 +43,9 @@ public final class RequestBench {
         this.ports = responder.inputReader(UTF_8);
     }
 
-    /** Takes the number of rounds, by default 7. */
+    /** Takes the number of rounds, by default 31. */
     public static void main(String[] args) throws Exception {
-        int rounds = Bounds.range("ROUNDS", args.length > 0 ? Integer.parseInt(args[0]) : 7, 1, 1000);
+        int rounds = Bounds.range("ROUNDS", args.length > 0 ? Integer.parseInt(args[0]) : 31, 1, 1000);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());

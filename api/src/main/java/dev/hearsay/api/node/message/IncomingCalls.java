@@ -6,6 +6,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.node.BatchingExecutor;
 import dev.hearsay.api.node.Callbacks;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -76,7 +77,11 @@ final class IncomingCalls {
             return;
         }
         try {
-            callbacks.executor().execute(call::run);
+            if (callbacks.executor() instanceof BatchingExecutor batching) {
+                batching.executeForReply(call::run);
+            } else {
+                callbacks.executor().execute(call::run);
+            }
         } catch (RejectedExecutionException e) {
             call.onRejected();
         }
