@@ -115,6 +115,29 @@ class SharedStateTest {
     }
 
     @Test
+    void in_a_small_busy_pool_writes_come_unasked_and_lost_ones_come_before_an_exchange() {
+        for (double loss : new double[] {0, 0.05}) {
+            Simulation sim = cluster(20, 1);
+            sim.loss(loss);
+            for (int i = 0; i < 2000; i++) {
+                write(sim, i % 20, put("key" + i, "v"));
+                sim.run(Duration.ofNanos(250_000));
+            }
+            sim.run(Duration.ofMillis(200));
+            double arrivals = 2000 * 20;
+            long there = sim.nodes().stream()
+                    .mapToLong(n -> n.core().state().entries().size())
+                    .sum();
+            assertTrue(there >= 0.999 * arrivals, there + " at a loss of " + loss);
+            double asked = count(sim, Counter.STATE_WANTED) / arrivals;
+            assertTrue(asked < 0.2, asked + " asked for at a loss of " + loss);
+            double copies = count(sim, Counter.STATE_COPIES) / arrivals;
+            assertTrue(copies < 1.1, copies + " copies at a loss of " + loss);
+            sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
+        }
+    }
+
+    @Test
     void every_mode_reaches_everybody_in_spite_of_loss() {
         for (StateConfig.Mode mode : StateConfig.Mode.values()) {
             Simulation sim = Simulation.of(50)

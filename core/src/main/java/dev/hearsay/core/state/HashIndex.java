@@ -1,6 +1,7 @@
 package dev.hearsay.core.state;
 
 import dev.hearsay.core.Prng;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,15 @@ final class HashIndex {
 
     @Nullable Entry find(long hash) {
         return entries[slot(hash)];
+    }
+
+    /** Visits all hashes, in no order, without touching the entries. */
+    void forEachHash(LongConsumer action) {
+        for (int slot = 0; slot < entries.length; slot++) {
+            if (entries[slot] != null) {
+                action.accept(hashes[slot]);
+            }
+        }
     }
 
     /** Adds an entry, in place of any with its hash. */

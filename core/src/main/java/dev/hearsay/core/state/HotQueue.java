@@ -29,11 +29,20 @@ final class HotQueue {
         final boolean own;
 
         private int rounds;
+        private int bytes;
 
         HotEntry(Entry entry, int hops, boolean own) {
             this.entry = entry;
             this.hops = hops;
             this.own = own;
+        }
+
+        /** Its size in a message, computed once for all rounds. */
+        int bytes(Sending sending) {
+            if (bytes == 0) {
+                bytes = sending.bytes(entry);
+            }
+            return bytes;
         }
 
         /** How often it has been told of here. */

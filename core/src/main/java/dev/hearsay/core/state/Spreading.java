@@ -26,6 +26,15 @@ final class Spreading {
     /** The share of the members that may have an entry when it is no longer pushed: above, most copies are not needed. */
     private static final double YOUNG_SHARE = 0.1;
 
+    /** A pool is busy while so many entries are told of at once. */
+    private static final int BUSY_ENTRIES = 64;
+
+    /** The largest pool in which a writer sends to every member itself. */
+    private static final int MOST_MAILED = 32;
+
+    /** More would spend the writer's budget on copies that others can pass on. */
+    private static final int MAIL_PACKETS = 4;
+
     private final StateConfig config;
     private final StateTable table;
     private final Partners partners;
@@ -151,11 +160,15 @@ final class Spreading {
         }
         PacketFiller filler = sending.filler();
         int young = switchHops();
-        for (HotEntry each : hot.inTurn()) {
+        List<HotEntry> news = hot.inTurn();
+        if (news.size() >= BUSY_ENTRIES && mails()) {
+            mail(news, now, out);
+        }
+        for (HotEntry each : news) {
             if (pushes(each, young)) {
-                filler.push(each.entry, each.hops + 1, sending.bytes(each.entry), each);
+                filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
             } else {
-                filler.announce(each.entry, sending.bytes(each.entry), each);
+                filler.announce(each.entry, each.bytes(sending), each);
             }
             if (filler.packets().size() > MOST_PACKETS) {
                 break;
@@ -163,6 +176,29 @@ final class Spreading {
         }
         send(filler, members, now, out);
         hot.removeIf(each -> each.rounds() >= config.rounds());
+    }
+
+    private boolean mails() {
+        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0 && partners.live() <= MOST_MAILED;
+    }
+
+    /**
+     * Sends this node's new writes to all members, if they fit a few packets (direct mail: Demers et al. 1987). In a small, busy pool that is
+     * cheaper than having each member ask for each. Announcements follow as usual, and repair what is lost.
+     */
+    private void mail(List<HotEntry> news, long now, Outbox out) {
+        PacketFiller filler = sending.filler();
+        for (HotEntry each : news) {
+            if (each.own && each.rounds() == 0) {
+                filler.push(each.entry, 1, each.bytes(sending), each);
+            }
+            if (filler.packets().size() > MAIL_PACKETS) {
+                return;
+            }
+        }
+        if (!filler.packets().isEmpty()) {
+            send(filler, partners.pick(MOST_MAILED), now, out);
+        }
     }
 
     private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {

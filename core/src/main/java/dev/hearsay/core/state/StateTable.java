@@ -114,9 +114,7 @@ final class StateTable {
     Sketch sketch(int cells) {
         if (cells > sketch.size()) {
             sketch = new Sketch(cells);
-            for (Entry entry : entries.values()) {
-                sketch.add(entry.hash());
-            }
+            byHash.forEachHash(sketch::add);
         }
         return sketch;
     }

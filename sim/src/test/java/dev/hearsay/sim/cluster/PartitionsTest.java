@@ -26,7 +26,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The state of a partition is a token that each release replaces, so a lost or stale state shows. */
 class PartitionsTest {
-    private static final int COUNT = 24;
     private static final Duration LONG = Duration.ofMinutes(20);
     private static final Map<String, String> ORDERS = Map.of("role", "orders");
 
@@ -34,6 +33,7 @@ class PartitionsTest {
     private final Map<Integer, Set<Integer>> held = new TreeMap<>();
     private final Map<Integer, String> tokens = new TreeMap<>();
     private SimulatedClusters clusters;
+    private int count = 24;
     private int releases;
 
     /** Off while members may count as failed. */
@@ -102,6 +102,20 @@ class PartitionsTest {
         awaitSettled(5);
     }
 
+    @SimulatedTest(nodes = 60, seeds = 1, loss = 0.01)
+    void aRollingReplacementInALargePoolLosesNoState(SimulatedClustersBuilder builder) {
+        count = 1024;
+        begin(builder, 50);
+        for (int old = 1; old <= 10; old++) {
+            clusters.await(clusters.cluster(49 + old).join("n0"), LONG).orThrow();
+            start(49 + old);
+            maps.remove(old);
+            clusters.await(clusters.cluster(old).leave(), LONG);
+            clusters.cluster(old).close();
+        }
+        awaitSettled(50);
+    }
+
     @SimulatedTest(nodes = 4, seeds = 3)
     void aSuspectKeepsItsPartitions(SimulatedClustersBuilder builder) {
         begin(builder.together(), 4);
@@ -123,7 +137,7 @@ class PartitionsTest {
                 .onAcquire((partition, state) -> states.put(partition, new String(state, UTF_8)))
                 .onRelease(partition -> states.remove(partition).getBytes(UTF_8))
                 .build();
-        clusters.await(() -> states.size() == COUNT, LONG);
+        clusters.await(() -> states.size() == count, LONG);
         clusters.joinAll(LONG).run(Duration.ofSeconds(5));
         assertEquals(late.mine(), List.copyOf(states.keySet()));
         assertEquals(tokens, states);
@@ -134,12 +148,12 @@ class PartitionsTest {
         begin(builder, 1);
         clusters.joinAll(LONG);
         orders(1)
-                .count(COUNT + 1)
+                .count(count + 1)
                 .onAcquire((partition, state) -> assertEquals(Set.of(), held.get(0)))
                 .build();
         CompletableFuture<Void> left = clusters.cluster(0).leave();
         clusters.run(Duration.ofSeconds(19));
-        assertEquals(COUNT, held.get(0).size());
+        assertEquals(count, held.get(0).size());
         clusters.await(left, Duration.ofSeconds(10));
         assertEquals(Set.of(), held.get(0));
     }
@@ -174,7 +188,7 @@ class PartitionsTest {
                 .contains("its own name"));
         maps.get(0).close();
         assertTrue(second.build().isMine("key"));
-        clusters.await(() -> releases == COUNT, LONG);
+        clusters.await(() -> releases == count, LONG);
     }
 
     private void begin(SimulatedClustersBuilder builder, int nodes) {
@@ -189,7 +203,7 @@ class PartitionsTest {
     }
 
     private Partitions.Builder orders(int node) {
-        return Partitions.of(clusters.cluster(node)).among("role", "^orders$").count(COUNT);
+        return Partitions.of(clusters.cluster(node)).among("role", "^orders$").count(count);
     }
 
     private void start(int node) {
@@ -217,7 +231,7 @@ class PartitionsTest {
         maps.put(node, partitions);
     }
 
-    private static void assertLeastMovement(PartitionChange change) {
+    private void assertLeastMovement(PartitionChange change) {
         if (change.before().members().isEmpty() || change.after().members().isEmpty()) {
             return;
         }
@@ -228,10 +242,10 @@ class PartitionsTest {
         }
     }
 
-    private static boolean absentOrFull(PartitionMap map, String member) {
+    private boolean absentOrFull(PartitionMap map, String member) {
         return !map.members().contains(member)
                 || map.ownedBy(member).size()
-                        == (int) (1.25 * COUNT / map.members().size());
+                        == (int) (1.25 * count / map.members().size());
     }
 
     private void awaitSettled(int members) {
