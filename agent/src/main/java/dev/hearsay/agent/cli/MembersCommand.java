@@ -85,7 +85,9 @@ final class MembersCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        List<RpcMember> members = agent.members(nameFlag, statusFlag, tagFilter);
+        List<RpcMember> members = json || detailedFlag
+                ? agent.members(nameFlag, statusFlag, tagFilter)
+                : agent.briefMembers(nameFlag, statusFlag, tagFilter);
         out.println(json ? GoJson.show(jsonOf(members)) : Columns.align(rows(members)));
         return 0;
     }

@@ -1,16 +1,26 @@
 package dev.hearsay.agent.rpc;
 
+import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.msgpack.core.MessagePack.Code;
 
 /**
- * Writes msgpack to memory, byte for byte as the library's {@code MessagePacker} does. That class looks for a class of Android's when
+ * Writes msgpack to a stream, byte for byte as the library's {@code MessagePacker} does. That class looks for a class of Android's when
  * it is loaded, which has the JVM index the whole jar: a fifth of a client command's time. Not thread-safe.
  */
 final class MsgpackOutput {
+    /** A long reply leaves in pieces: the client reads while the agent writes, and the agent's heap stays small. */
+    private static final int PIECE_BYTES = 32 << 10;
+
+    private final OutputStream out;
     private byte[] bytes = new byte[256];
     private int size;
+
+    MsgpackOutput(OutputStream out) {
+        this.out = out;
+    }
 
     void packNil() {
         put(Code.NIL, 0, 0);
@@ -63,8 +73,17 @@ final class MsgpackOutput {
         putCount(Code.FIXMAP_PREFIX, Code.MAP16, entries);
     }
 
-    byte[] toByteArray() {
-        return Arrays.copyOf(bytes, size);
+    /** Passes on what was packed, if it fills a piece. */
+    void flushIfFull() throws IOException {
+        if (size >= PIECE_BYTES) {
+            flush();
+        }
+    }
+
+    /** Passes on what was packed. */
+    void flush() throws IOException {
+        out.write(bytes, 0, size);
+        size = 0;
     }
 
     private void putCount(int fixPrefix, int code16, int count) {

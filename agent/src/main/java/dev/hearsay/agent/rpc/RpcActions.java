@@ -58,10 +58,14 @@ final class RpcActions {
      */
     Result perform(RpcCommand command, RpcMap body) throws RpcException {
         return switch (command) {
-            case MEMBERS -> done(members(new MemberFilter("", "", Map.of())));
+            case MEMBERS -> done(members(new MemberFilter("", "", Map.of()), false));
             case MEMBERS_FILTERED ->
-                done(members(new MemberFilter(
-                        body.text("Name"), body.text("Status"), body.map("Tags").asTexts())));
+                done(members(
+                        new MemberFilter(
+                                body.text("Name"),
+                                body.text("Status"),
+                                body.map("Tags").asTexts()),
+                        body.flag("Brief")));
             case JOIN -> done(join(body.texts("Existing"), body.flag("Replay")));
             case FORCE_LEAVE -> done(forceLeave(body.text("Node"), body.flag("Prune")));
             case TAGS -> done(changeTags(body.map("Tags").asTexts(), body.texts("DeleteTags")));
@@ -114,14 +118,14 @@ final class RpcActions {
         await(cluster.leave());
     }
 
-    private Map<String, @Nullable Object> members(MemberFilter filter) throws RpcException {
+    private Map<String, @Nullable Object> members(MemberFilter filter, boolean brief) throws RpcException {
         boolean counted = cluster.self().capabilities().contains(Capability.HEARTBEATS);
         Map<String, Double> phi = counted ? await(cluster.phi()) : Map.of();
-        List<RpcMember> shown = new ArrayList<>();
+        List<RpcEncoder.Packable> shown = new ArrayList<>();
         for (ClusterMember member : cluster.members()) {
             RpcMember each = RpcMember.of(member, phi.get(member.name()));
             if (filter.matches(each)) {
-                shown.add(each);
+                shown.add(brief ? each::writeBrief : each::write);
             }
         }
         return map("Members", shown.isEmpty() ? null : shown);

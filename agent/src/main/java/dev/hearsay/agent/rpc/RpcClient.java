@@ -77,7 +77,17 @@ public final class RpcClient implements AutoCloseable {
      */
     public List<RpcMember> members(String name, String status, Map<String, String> tags)
             throws IOException, RpcException {
-        RpcMap body = call(RpcCommand.MEMBERS_FILTERED, map("Name", name, "Status", status, "Tags", tags));
+        return members(map("Name", name, "Status", status, "Tags", tags));
+    }
+
+    /** The same, but only name, address, status and tags are certain to be set. Serf's agents skip the unknown key and send everything. */
+    public List<RpcMember> briefMembers(String name, String status, Map<String, String> tags)
+            throws IOException, RpcException {
+        return members(map("Brief", true, "Name", name, "Status", status, "Tags", tags));
+    }
+
+    private List<RpcMember> members(Map<String, @Nullable Object> request) throws IOException, RpcException {
+        RpcMap body = call(RpcCommand.MEMBERS_FILTERED, request);
         List<RpcMember> members = new ArrayList<>();
         for (RpcMap each : body.maps("Members")) {
             members.add(RpcMember.read(each));
@@ -282,8 +292,7 @@ public final class RpcClient implements AutoCloseable {
     private long send(RpcCommand command, Map<String, @Nullable Object> body) throws IOException {
         long number = seq++;
         Map<String, @Nullable Object> header = map("Command", command.wireName(), "Seq", number);
-        socket.getOutputStream()
-                .write(command.hasRequestBody() ? RpcEncoder.encode(header, body) : RpcEncoder.encode(header));
+        RpcEncoder.write(socket.getOutputStream(), header, command.hasRequestBody() ? body : null);
         return number;
     }
 

@@ -1,6 +1,8 @@
 package dev.hearsay.agent.rpc;
 
 import dev.hearsay.core.Bytes;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -9,19 +11,24 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes msgpack as Serf's RPC does: the new dialect, byte strings as {@code bin}, the keys of a message in ascending
  * order. Values are {@code String}, {@code byte[]}, {@code Boolean}, {@code Number}, {@code double[]}, {@code Collection},
- * {@code Map}, {@link RpcMember} and null; a {@code Double} stays one, every other number becomes an integer.
+ * {@code Map}, {@link RpcMember}, {@link Packable} and null; a {@code Double} stays one, every other number becomes an integer.
  */
 final class RpcEncoder {
     private RpcEncoder() {}
 
-    /** The messages, back to back. */
-    @SafeVarargs
-    static byte[] encode(Map<String, ?>... messages) {
-        MsgpackOutput packer = new MsgpackOutput();
-        for (Map<String, ?> message : messages) {
-            pack(packer, message);
+    /** A value that writes itself. A map in between would cost most of the time of a long list. */
+    interface Packable {
+        void pack(MsgpackOutput out);
+    }
+
+    /** Writes a header and its body, if it has one. */
+    static void write(OutputStream out, Map<String, ?> header, @Nullable Map<String, ?> body) throws IOException {
+        MsgpackOutput packer = new MsgpackOutput(out);
+        pack(packer, header);
+        if (body != null) {
+            pack(packer, body);
         }
-        return packer.toByteArray();
+        packer.flush();
     }
 
     /**
@@ -42,7 +49,7 @@ final class RpcEncoder {
         return bytes.length() == 0 ? null : bytes.toArray();
     }
 
-    private static void pack(MsgpackOutput packer, @Nullable Object value) {
+    private static void pack(MsgpackOutput packer, @Nullable Object value) throws IOException {
         if (value == null) {
             packer.packNil();
         } else if (value instanceof String text) {
@@ -61,12 +68,14 @@ final class RpcEncoder {
                 packer.packDouble(number);
             }
         } else if (value instanceof RpcMember member) {
-            // Without a map in between, which would cost most of the time of a long list.
             member.write(packer);
+        } else if (value instanceof Packable packable) {
+            packable.pack(packer);
         } else if (value instanceof Collection<?> items) {
             packer.packArrayHeader(items.size());
             for (Object item : items) {
                 pack(packer, item);
+                packer.flushIfFull();
             }
         } else if (value instanceof Map<?, ?> map) {
             packer.packMapHeader(map.size());

@@ -50,6 +50,7 @@ public record RpcMember(
         boolean restarting,
         OptionalDouble phi) {
     private static final int SERF_FIELDS = 11;
+    private static final int BRIEF_FIELDS = 5;
 
     static RpcMember of(ClusterMember member) {
         return of(member, null);
@@ -131,6 +132,20 @@ public record RpcMember(
         if (suspect) {
             out.key("Suspect").packBoolean(true);
         }
+        writeTags(out);
+    }
+
+    /** Only what a plain list shows, which is less than half the bytes. */
+    void writeBrief(MsgpackOutput out) {
+        out.packMapHeader(BRIEF_FIELDS);
+        out.key("Addr").packBinary(ip.getAddress());
+        out.key("Name").packString(name);
+        out.key("Port").packLong(port);
+        out.key("Status").packString(status);
+        writeTags(out);
+    }
+
+    private void writeTags(MsgpackOutput out) {
         out.key("Tags").packMapHeader(tags.size());
         tags.forEach((key, value) -> out.key(key).packString(value));
     }

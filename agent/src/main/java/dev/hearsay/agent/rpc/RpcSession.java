@@ -185,11 +185,9 @@ final class RpcSession {
 
     private void reply(long seq, String error, @Nullable Map<String, @Nullable Object> body) throws IOException {
         Map<String, @Nullable Object> header = map("Error", error, "Seq", seq);
-        byte[] bytes = body == null ? RpcEncoder.encode(header) : RpcEncoder.encode(header, body);
         OutputStream out = socket.getOutputStream();
         synchronized (out) {
-            out.write(bytes);
-            out.flush();
+            RpcEncoder.write(out, header, body);
         }
     }
 

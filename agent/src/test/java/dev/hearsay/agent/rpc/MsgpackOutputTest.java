@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,8 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 
 class MsgpackOutputTest {
-    private final MsgpackOutput ours = new MsgpackOutput();
+    private final ByteArrayOutputStream written = new ByteArrayOutputStream();
+    private final MsgpackOutput ours = new MsgpackOutput(written);
     private final MessageBufferPacker library = MessagePack.newDefaultBufferPacker();
 
     @Test
@@ -21,7 +23,8 @@ class MsgpackOutputTest {
                 library.packLong(number).packDouble(number / 3.0);
             }
         }
-        assertArrayEquals(library.toByteArray(), ours.toByteArray());
+        ours.flush();
+        assertArrayEquals(library.toByteArray(), written.toByteArray());
     }
 
     @Test
@@ -39,6 +42,7 @@ class MsgpackOutputTest {
                     .packBinaryHeader(length)
                     .writePayload(new byte[length]);
         }
-        assertArrayEquals(library.toByteArray(), ours.toByteArray());
+        ours.flush();
+        assertArrayEquals(library.toByteArray(), written.toByteArray());
     }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ class RpcMemberTest {
     @Test
     void eachCombinationOfOptionalFieldsIsReadAsWritten() throws IOException {
         List<RpcMember> members = new ArrayList<>();
-        for (int bits = 0; bits < 16; bits++) {
+        // Enough for several pieces of output.
+        for (int bits = 0; bits < 1000; bits++) {
             members.add(new RpcMember(
                     "n" + bits,
                     InetAddress.getLoopbackAddress(),
@@ -38,7 +40,9 @@ class RpcMemberTest {
                     (bits & 4) != 0,
                     (bits & 8) != 0 ? OptionalDouble.of(0.5) : OptionalDouble.empty()));
         }
-        byte[] bytes = RpcEncoder.encode(Map.of("Members", members));
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        RpcEncoder.write(written, Map.of("Members", members), null);
+        byte[] bytes = written.toByteArray();
         RpcMap read = new RpcDecoder(new ByteArrayInputStream(bytes), bytes.length).next();
         assertEquals(members, read.maps("Members").stream().map(RpcMember::read).toList());
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -7,6 +8,7 @@ import dev.hearsay.fuzz.Allocation;
 import dev.hearsay.fuzz.Input;
 import dev.hearsay.fuzz.Seeds;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -33,7 +35,13 @@ class RpcFuzz {
                         List.of(
                                 RpcEncoder.map("Command", "join", "Seq", 4L),
                                 RpcEncoder.map("Existing", List.of("127.0.0.1:7946"), "Replay", false)))
-                .map(maps -> Seeds.with(RpcEncoder.encode(maps.get(0), maps.get(1)), 1, 5));
+                .map(maps -> Seeds.with(encode(maps.get(0), maps.get(1)), 1, 5));
+    }
+
+    private static byte[] encode(Map<String, ?> header, Map<String, ?> body) {
+        ByteArrayOutputStream written = new ByteArrayOutputStream();
+        assertDoesNotThrow(() -> RpcEncoder.write(written, header, body));
+        return written.toByteArray();
     }
 
     /** The first byte chooses the bound, the second the cuts; the others are what the client says. */
