@@ -53,6 +53,11 @@ make_archive() {
     rm -f "$new" "$new.classes"
 } >/dev/null 2>&1 </dev/null
 
+# Whether the kernel gives huge pages to those who ask. Java warns if it asks in vain.
+has_huge_pages() {
+    read -r modes </sys/kernel/mm/transparent_hugepage/enabled && [ "${modes#*\[madvise]}" != "$modes" ]
+} 2>/dev/null
+
 # Runs the program with the options that suit the command.
 launch() {
     find_java
@@ -64,6 +69,7 @@ launch() {
     fi
 
     command=${1:-}
+    user_options="${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
     # With -jar, Java indexes the jar to read its manifest. A short command needs nothing from there.
     case "${*:-} " in
         agent\ * | sim\ * | demo\ * | lab\ * | monitor\ * | state*\ watch\ *) set -- -jar "$jar" "$@" ;;
@@ -74,10 +80,17 @@ launch() {
     case $command in
         agent)
             # The heap starts small and grows with the cluster.
-            # The JVM's own housekeeping runs once a minute instead of several times a second.
             collector=Serial
-            set -- -XX:InitialRAMPercentage=0 -XX:NewSize=2m \
-                -XX:GuaranteedSafepointInterval=60000 -XX:AsyncDeflationInterval=60000 \
+            set -- -XX:InitialRAMPercentage=0 -XX:NewSize=1m -XX:MarkSweepDeadRatio=0 -XX:StringTableSize=4096 "$@"
+            # Java warns if these sizes do not fit the user's heap or collector.
+            case $user_options in
+                *-Xms* | *-Xmn* | *-XX:Initial* | *-XX:*New* | *-XX:MinHeapSize* | *+Use*GC*) ;;
+                *) set -- -XX:OldSize=3m -XX:NewRatio=5 "$@" ;;
+            esac
+            # Code that only runs at the start is not worth compiling.
+            set -- -XX:Tier3InvocationThreshold=1000 -XX:Tier3MinInvocationThreshold=500 "$@"
+            # The JVM's own housekeeping runs once a minute instead of several times a second.
+            set -- -XX:GuaranteedSafepointInterval=60000 -XX:AsyncDeflationInterval=60000 \
                 -XX:ServiceThreadCleanupInterval=60000 "$@"
             # glibc keeps the memory that the compilers have freed until it is asked. Elsewhere Java warns of this option.
             [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
@@ -92,18 +105,20 @@ launch() {
             collector=Parallel
             # With full inlining, compiling takes as long as a run of 1,000 members.
             set -- -XX:MaxRAMPercentage=70 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50 "$@"
-            # Each input touches another member's memory. Java warns of this option where the kernel has no huge pages.
-            grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled && set -- -XX:+UseTransparentHugePages "$@"
+            # Each input touches another member's memory.
+            has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
             ;;
         *)
             # What ends at once needs neither the optimizing compiler nor random addresses for its classes. Java 17 takes
             # its module graph from the archive only with G1. A list of 10,000 members fits the young generation.
             collector=G1
             set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 -XX:NewSize=64m "$@"
+            # A long list spends much of its time in page faults.
+            [ "$command" = members ] && has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
             ;;
     esac
     # Java refuses to start with two collectors.
-    case "${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+    case $user_options in
         *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;;
         *) set -- "-XX:+Use${collector}GC" "$@" ;;
     esac

@@ -15,6 +15,9 @@ public final class Main {
             System.setProperty("msgpack.universal-buffer", "true");
             System.setProperty("io.netty.noUnsafe", "true");
         }
+        // Unused features, whose classes would cost each process memory and time.
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
+        System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
         System.exit(new Cli(StandardOutput.open(), System.err).run(args));
     }
 }

@@ -125,6 +125,13 @@ class LauncherTest {
     }
 
     @Test
+    void anAgentsSmallGenerationsGiveWayToAChosenHeap() throws Exception {
+        assertTrue(run("agent").contains("-XX:OldSize=3m"));
+        options = "-Xms64m";
+        assertFalse(run("agent").contains("-XX:OldSize=3m"), "Java would warn");
+    }
+
+    @Test
     void anAgentKeepsTheOptimizingCompilerAndRoomToGrow() throws Exception {
         options = "";
         assertEquals(
