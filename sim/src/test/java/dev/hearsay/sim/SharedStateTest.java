@@ -138,6 +138,19 @@ class SharedStateTest {
     }
 
     @Test
+    void in_a_small_busy_pool_others_pass_a_large_value_on() {
+        Simulation sim = cluster(20, 1);
+        int length = 60_000;
+        for (int i = 0; i < 400; i++) {
+            write(sim, i % 20, put("key" + i, i == 200 ? "v".repeat(length) : "v"));
+            sim.run(Duration.ofNanos(250_000));
+        }
+        sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
+        long copies = sim.node(0).core().counters().get(Counter.STATE_BYTES_SENT) / length;
+        assertTrue(copies <= 12, "the writer sent " + copies + " copies");
+    }
+
+    @Test
     void every_mode_reaches_everybody_in_spite_of_loss() {
         for (StateConfig.Mode mode : StateConfig.Mode.values()) {
             Simulation sim = Simulation.of(50)

@@ -188,8 +188,10 @@ final class Spreading {
      */
     private void mail(List<HotEntry> news, long now, Outbox out) {
         PacketFiller filler = sending.filler();
+        int room = sending.room();
         for (HotEntry each : news) {
-            if (each.own && each.rounds() == 0) {
+            // A large entry would only be announced, and all would fetch it from here.
+            if (each.own && each.rounds() == 0 && each.bytes(sending) <= room) {
                 filler.push(each.entry, 1, each.bytes(sending), each);
             }
             if (filler.packets().size() > MAIL_PACKETS) {
