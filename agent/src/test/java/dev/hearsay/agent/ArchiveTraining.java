@@ -2,10 +2,8 @@ package dev.hearsay.agent;
 
 import dev.hearsay.agent.cli.Cli;
 import dev.hearsay.net.Await;
-import java.io.IOException;
+import dev.hearsay.net.Ports;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.URLConnection;
 import java.time.Duration;
@@ -17,7 +15,7 @@ final class ArchiveTraining {
 
     private ArchiveTraining() {}
 
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
             failure.printStackTrace(System.err);
             Runtime.getRuntime().halt(1);
@@ -38,9 +36,7 @@ final class ArchiveTraining {
         Runtime.getRuntime().halt(code);
     }
 
-    private static String freeAddress() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getAllByName(HOST)[0])) {
-            return HOST + ":" + socket.getLocalPort();
-        }
+    private static String freeAddress() {
+        return HOST + ":" + Ports.free();
     }
 }

@@ -304,7 +304,6 @@ class HostilePeersTest {
         }
     }
 
-    /** An address that nobody had a moment ago. */
     private Message decoded(byte[] packet) throws Exception {
         return codec.decode(packet, 0, packet.length);
     }

@@ -119,7 +119,7 @@ final class RpcActions {
     }
 
     private Map<String, @Nullable Object> members(MemberFilter filter, boolean brief) throws RpcException {
-        boolean counted = cluster.self().capabilities().contains(Capability.HEARTBEATS);
+        boolean counted = !brief && cluster.self().capabilities().contains(Capability.HEARTBEATS);
         Map<String, Double> phi = counted ? await(cluster.phi()) : Map.of();
         List<RpcEncoder.Packable> shown = new ArrayList<>();
         for (ClusterMember member : cluster.members()) {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes msgpack as Serf's RPC does: the new dialect, byte strings as {@code bin}, the keys of a message in ascending
  * order. Values are {@code String}, {@code byte[]}, {@code Boolean}, {@code Number}, {@code double[]}, {@code Collection},
- * {@code Map}, {@link RpcMember}, {@link Packable} and null; a {@code Double} stays one, every other number becomes an integer.
+ * {@code Map}, {@link Packable} and null; a {@code Double} stays one, every other number becomes an integer.
  */
 final class RpcEncoder {
     private RpcEncoder() {}
@@ -67,8 +67,6 @@ final class RpcEncoder {
             for (double number : numbers) {
                 packer.packDouble(number);
             }
-        } else if (value instanceof RpcMember member) {
-            member.write(packer);
         } else if (value instanceof Packable packable) {
             packable.pack(packer);
         } else if (value instanceof Collection<?> items) {

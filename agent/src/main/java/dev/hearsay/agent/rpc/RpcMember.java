@@ -135,7 +135,7 @@ public record RpcMember(
         writeTags(out);
     }
 
-    /** Only what a plain list shows, which is less than half the bytes. */
+    /** Only what a plain list shows. */
     void writeBrief(MsgpackOutput out) {
         out.packMapHeader(BRIEF_FIELDS);
         out.key("Addr").packBinary(ip.getAddress());

@@ -216,7 +216,7 @@ final class RpcSubscriptions implements AutoCloseable {
             if (!name.isEmpty()) {
                 Map<String, @Nullable Object> item = filter.extended() ? map("By", event.by()) : map();
                 item.put("Event", name);
-                item.put("Members", List.of(RpcMember.of(event.member())));
+                item.put("Members", List.<RpcEncoder.Packable>of(RpcMember.of(event.member())::write));
                 queue.offer(SendQueue.Item.of(item));
             }
         }

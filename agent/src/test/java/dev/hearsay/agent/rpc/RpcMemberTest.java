@@ -41,7 +41,10 @@ class RpcMemberTest {
                     (bits & 8) != 0 ? OptionalDouble.of(0.5) : OptionalDouble.empty()));
         }
         ByteArrayOutputStream written = new ByteArrayOutputStream();
-        RpcEncoder.write(written, Map.of("Members", members), null);
+        var packed = members.stream()
+                .<RpcEncoder.Packable>map(member -> member::write)
+                .toList();
+        RpcEncoder.write(written, Map.of("Members", packed), null);
         byte[] bytes = written.toByteArray();
         RpcMap read = new RpcDecoder(new ByteArrayInputStream(bytes), bytes.length).next();
         assertEquals(members, read.maps("Members").stream().map(RpcMember::read).toList());

@@ -5,6 +5,7 @@ import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.HotQueue.HotEntry;
@@ -28,9 +29,6 @@ final class Spreading {
 
     /** A pool is busy while so many entries are told of at once. */
     private static final int BUSY_ENTRIES = 64;
-
-    /** The largest pool in which a writer sends to every member itself. */
-    private static final int MOST_MAILED = 32;
 
     /** More would spend the writer's budget on copies that others can pass on. */
     private static final int MAIL_PACKETS = 4;
@@ -179,7 +177,7 @@ final class Spreading {
     }
 
     private boolean mails() {
-        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0 && partners.live() <= MOST_MAILED;
+        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0 && partners.live() <= Gossip.MAIL;
     }
 
     /**
@@ -199,7 +197,7 @@ final class Spreading {
             }
         }
         if (!filler.packets().isEmpty()) {
-            send(filler, partners.pick(MOST_MAILED), now, out);
+            send(filler, partners.pick(Gossip.MAIL), now, out);
         }
     }
 

@@ -231,7 +231,7 @@ class PartitionsTest {
         maps.put(node, partitions);
     }
 
-    private void assertLeastMovement(PartitionChange change) {
+    private static void assertLeastMovement(PartitionChange change) {
         if (change.before().members().isEmpty() || change.after().members().isEmpty()) {
             return;
         }
@@ -242,10 +242,10 @@ class PartitionsTest {
         }
     }
 
-    private boolean absentOrFull(PartitionMap map, String member) {
+    private static boolean absentOrFull(PartitionMap map, String member) {
         return !map.members().contains(member)
                 || map.ownedBy(member).size()
-                        == (int) (1.25 * count / map.members().size());
+                        == (int) (1.25 * map.count() / map.members().size());
     }
 
     private void awaitSettled(int members) {
