@@ -41,6 +41,11 @@ record NodeResources(
             return new NodeResources(settings, sockets, snapshot, store, workers, runtime, runtime.nextLane());
         } catch (RuntimeException | Error e) {
             close(sockets, snapshot, store);
+            try {
+                workers.join(HearsayRuntime.END_MILLIS);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+            }
             throw e;
         }
     }
