@@ -19,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,7 +44,8 @@ class SnapshotFileTest {
 
     @Test
     void whatWasWrittenIsRememberedByTheNextStart() throws Exception {
-        SnapshotFile first = SnapshotFile.open(file, false, Thread::new);
+        HeldWriter writer = new HeldWriter();
+        SnapshotFile first = SnapshotFile.open(file, false, writer);
         assertEquals(SnapshotContent.NOTHING, first.remembered());
         first.alive("web one", A);
         first.alive("b", B);
@@ -50,6 +53,7 @@ class SnapshotFileTest {
         first.notAlive("never seen");
         first.clocks(3, 4, 5);
         first.clocks(2, 9, 1);
+        writer.release();
         end(first);
         assertEquals(new SnapshotContent(List.of(new Known("web one", A)), 3, 9, 5, 0, false), reopened(false));
         assertEquals(
@@ -121,8 +125,10 @@ class SnapshotFileTest {
     @Test
     void aTornEndIsTakenAwayBeforeAnythingIsAppended() throws Exception {
         Files.writeString(file, "alive: a 10.0.0.1:7946\nclock: 3\nalive: b 10.0.0.2:79");
-        SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
+        HeldWriter writer = new HeldWriter();
+        SnapshotFile snapshot = SnapshotFile.open(file, false, writer);
         snapshot.alive("c", B);
+        writer.release();
         end(snapshot);
         assertEquals(
                 "alive: a 10.0.0.1:7946\nalive: c 10.0.0.2:7947\nclock: 3\nevent-clock: 0\nquery-clock: 0\n", text());
@@ -205,8 +211,10 @@ class SnapshotFileTest {
         private Rewriting() {}
 
         public static void main(String[] arguments) throws Exception {
-            SnapshotFile snapshot = SnapshotFile.open(Path.of(arguments[0]), false, Thread::new);
+            HeldWriter writer = new HeldWriter();
+            SnapshotFile snapshot = SnapshotFile.open(Path.of(arguments[0]), false, writer);
             snapshot.alive("a", A);
+            writer.release();
             end(snapshot);
             if (snapshot.writeFailures() > 0) {
                 System.out.println("it was not written");
@@ -219,10 +227,12 @@ class SnapshotFileTest {
         Path away = Files.createDirectory(dir.resolve("away"));
         Path there = away.resolve("snapshot");
         Files.writeString(there, "alive: a 10.0.0.1:7946\ntorn");
-        SnapshotFile snapshot = SnapshotFile.open(there, false, Thread::new);
+        HeldWriter writer = new HeldWriter();
+        SnapshotFile snapshot = SnapshotFile.open(there, false, writer);
         Files.delete(there);
         Files.delete(away);
         snapshot.alive("b", B);
+        writer.release();
         Await.until("the failure is counted", () -> snapshot.writeFailures() > 0);
         snapshot.alive("c", B);
         Files.createDirectory(away);
@@ -313,8 +323,10 @@ class SnapshotFileTest {
     void aLinkIsFollowedAlsoWhenTheFileIsWrittenAnew() throws Exception {
         Path target = Files.writeString(dir.resolve("target"), "alive: torn");
         Files.createSymbolicLink(file, target);
-        SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
+        HeldWriter writer = new HeldWriter();
+        SnapshotFile snapshot = SnapshotFile.open(file, false, writer);
         snapshot.alive("a", A);
+        writer.release();
         end(snapshot);
         assertTrue(Files.isSymbolicLink(file));
         assertTrue(Files.readString(target).startsWith("alive: a "));
@@ -331,6 +343,23 @@ class SnapshotFileTest {
         assertTrue(
                 String.valueOf(missing.getMessage()).contains(nowhere + ": its directory does not exist"),
                 missing::toString);
+    }
+
+    /** Holds the writer back, so that all changes until then are one batch. */
+    private static final class HeldWriter implements ThreadFactory {
+        private final CompletableFuture<Void> released = new CompletableFuture<>();
+
+        @Override
+        public Thread newThread(Runnable work) {
+            return new Thread(() -> {
+                released.join();
+                work.run();
+            });
+        }
+
+        void release() {
+            released.complete(null);
+        }
     }
 
     private SnapshotContent reopened(boolean rejoin) throws Exception {

@@ -107,11 +107,12 @@ class StoreWriterTest {
 
     @Test
     void what_a_disk_refuses_is_told_and_written_when_it_takes_it_again() throws Exception {
-        writer.start(Thread::new);
         disk.broken = true;
         disk.allowed.release();
         writer.changed(ID, entry(1));
-        IOException failure = kept().get(20, TimeUnit.SECONDS);
+        CompletableFuture<@Nullable IOException> refused = kept();
+        writer.start(Thread::new);
+        IOException failure = refused.get(20, TimeUnit.SECONDS);
         assertEquals("no space left", failure == null ? "" : failure.getMessage());
         disk.broken = false;
         disk.allowed.release(10);
