@@ -53,7 +53,7 @@ public final class HearsayRuntime implements AutoCloseable {
 
     private boolean closed;
 
-    private HearsayRuntime(int count) {
+    HearsayRuntime(int count) {
         this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
         this.callbacks = new CallbackThreads("hearsay-callback", threads.forApplications("hearsay-callback"));
         this.following = new CallbackThreads("hearsay-future", threads.forApplications("hearsay-future"));

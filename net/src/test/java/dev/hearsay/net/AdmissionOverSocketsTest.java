@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Who becomes a member of a node that runs, and who hears why not. */
 class AdmissionOverSocketsTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -79,7 +79,7 @@ class AdmissionOverSocketsTest {
         Nodes.join(unwanted, open);
 
         Await.until("it was refused", () -> Nodes.stat(strict, "hearsay.admissions_refused") > 0);
-        assertTrue(open.member("unwanted").isPresent());
+        Await.until("the open node lists it", () -> open.member("unwanted").isPresent());
         assertEquals(Optional.empty(), strict.member("unwanted"));
         assertEquals(2, strict.members().size());
         assertTrue(!rule.asked.contains("strict"), "never about itself");

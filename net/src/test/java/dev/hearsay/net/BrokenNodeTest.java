@@ -24,6 +24,7 @@ class BrokenNodeTest {
         NodeSettings settings = new NodeSettings();
         settings.name = "broken";
         settings.bindHost = "127.0.0.1";
+        settings.bindPort = Ports.free();
         settings.config = Nodes.FAST;
         settings.runtime = runtime;
         NodeResources resources = NodeResources.take(settings);

@@ -8,10 +8,8 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent.Kind;
-import dev.hearsay.core.Config;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,10 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CloseTest {
     private static final int RESTARTS = 30;
 
-    /** The peer that is asked may be slow on a busy machine. */
-    private static final Config PATIENT =
-            Nodes.FAST.toBuilder().streamTimeout(Duration.ofSeconds(20)).build();
-
     private final Nodes nodes = new Nodes();
 
     @TempDir
@@ -39,17 +33,14 @@ class CloseTest {
     }
 
     private Hearsay.Builder keeping(String name) {
-        return Nodes.builder(name)
-                .config(PATIENT)
-                .stateStore(folder.resolve("state"))
-                .snapshotFile(folder.resolve("snapshot"), true);
+        return Nodes.builder(name).stateStore(folder.resolve("state")).snapshotFile(folder.resolve("snapshot"), true);
     }
 
     @Test
     void whoever_closes_a_node_can_start_another_on_its_port_and_files_at_once() throws Exception {
         Cluster peer = nodes.start("peer");
-        Cluster node = nodes.start(keeping("node"));
-        int port = Nodes.port(node);
+        int port = Ports.free();
+        Cluster node = nodes.start(keeping("node").bind("127.0.0.1", port));
         for (int i = 1; i <= RESTARTS; i++) {
             Nodes.join(node, peer);
             node.state().counter("restarts").add(1).get(20, TimeUnit.SECONDS);
@@ -62,8 +53,8 @@ class CloseTest {
     @Test
     void a_listener_may_close_its_node_and_start_the_next() throws Exception {
         Cluster peer = nodes.start("peer");
-        Cluster node = nodes.start(keeping("node"));
-        int port = Nodes.port(node);
+        int port = Ports.free();
+        Cluster node = nodes.start(keeping("node").bind("127.0.0.1", port));
         CompletableFuture<Cluster> next = new CompletableFuture<>();
         node.listen(event -> {
             if (event.kind() == Kind.JOINED) {
@@ -75,6 +66,7 @@ class CloseTest {
         var unused = node.join(Nodes.address(peer));
 
         next.get(20, TimeUnit.SECONDS).close();
+        next.join().closed().get(20, TimeUnit.SECONDS);
     }
 
     @Test
@@ -137,8 +129,8 @@ class CloseTest {
     @Test
     void a_start_that_fails_leaves_nothing_behind() throws Exception {
         Path folderInTheWay = Files.createDirectory(folder.resolve("folder"));
-        Cluster taken = nodes.start("taken");
-        int port = Nodes.port(taken);
+        int port = Ports.free();
+        Cluster taken = nodes.start(Nodes.builder("taken").bind("127.0.0.1", port));
         assertThrows(
                 HearsayException.class,
                 () -> keeping("node").bind("127.0.0.1", port).start());

@@ -2,28 +2,22 @@ package dev.hearsay.net;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.core.Config;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** An application in a server: what a class loader of its own runs in {@link RedeployTest}. */
 public final class Deployed {
-    /** All classes are loaded anew, which takes its time on a busy machine. */
-    private static final Config PATIENT =
-            Nodes.FAST.toBuilder().streamTimeout(Duration.ofSeconds(20)).build();
 
     private Deployed() {}
 
     /** Uses the library on the thread of the server, and ends it. */
     public static void run(Path folder) throws Exception {
         Hearsay.Builder keeping = Nodes.builder("node")
-                .config(PATIENT)
                 .stateStore(folder.resolve("state"))
                 .snapshotFile(folder.resolve("snapshot"), false);
-        Cluster seed = Nodes.builder("seed").config(PATIENT).start();
+        Cluster seed = Nodes.builder("seed").start();
         Cluster node = keeping.start();
         try {
             use(seed, node);

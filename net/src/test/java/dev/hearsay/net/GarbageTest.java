@@ -85,9 +85,7 @@ class GarbageTest {
 
     @Test
     void more_streams_than_the_bound_wait_until_there_is_room() throws Exception {
-        Config config =
-                Nodes.FAST.toBuilder().streamTimeout(Duration.ofSeconds(20)).build();
-        Cluster node = nodes.start(Nodes.builder("full").config(config));
+        Cluster node = nodes.start("full");
         List<Socket> mute = new ArrayList<>();
         try {
             for (int i = 0; i < StreamServer.MAX_OPEN + 20; i++) {
@@ -97,7 +95,7 @@ class GarbageTest {
             assertEquals(StreamServer.MAX_OPEN, Nodes.stat(node, "hearsay.streams_in"));
 
             // Those that say nothing make room after two seconds; the rest gets in, and so does an honest peer.
-            Nodes.join(nodes.start(Nodes.builder("honest").config(config)), node);
+            Nodes.join(nodes.start("honest"), node);
         } finally {
             for (Socket socket : mute) {
                 socket.close();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /** Guard streams over real sockets. That they make a kill known at once, the simulator shows; here, that they are there. */
 class GuardStreamsOverSocketsTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -39,7 +39,9 @@ class GuardStreamsOverSocketsTest {
 
     @Test
     void three_nodes_keep_a_stream_to_each_other_beyond_the_stream_timeout_and_notice_who_stops() throws Exception {
-        List<Cluster> three = nodes.cluster("mesh-", 3);
+        Config brief =
+                Nodes.FAST.toBuilder().streamTimeout(Duration.ofSeconds(1)).build();
+        List<Cluster> three = nodes.cluster("mesh-", 3, brief);
         awaitGuards(three, 2);
         List<MemberEvent> events = Nodes.record(three.get(0));
         Await.until(
@@ -55,7 +57,7 @@ class GuardStreamsOverSocketsTest {
                         && Nodes.stat(three.get(1), "hearsay.guards_broken") > 0);
         Nodes.awaitStatus(three.get(0), "mesh-2", Status.FAILED);
         Nodes.awaitStatus(three.get(1), "mesh-2", Status.FAILED);
-        assertTrue(Nodes.saw(events, MemberEvent.Kind.SUSPECTED, "mesh-2"));
+        Await.until("the suspicion is told", () -> Nodes.saw(events, MemberEvent.Kind.SUSPECTED, "mesh-2"));
     }
 
     @Test
@@ -105,6 +107,12 @@ class GuardStreamsOverSocketsTest {
                 Socket socket = connect(node);
                 socket.getOutputStream().write(StreamCodec.encode(new StreamMessage.Guard("stranger" + i, 1)));
                 sockets.add(socket);
+                if (sockets.size() == Guards.MAX_WARDS) {
+                    Await.until("the first are kept", () -> guards(node) == Guards.MAX_WARDS);
+                } else if (sockets.size() % Guards.MAX_WARDS == 0) {
+                    // Waits for a refusal. A node that is held up with too many unread streams would displace one.
+                    socket.getInputStream().readAllBytes();
+                }
             }
             int refused = 2 * StreamServer.MAX_OPEN - Guards.MAX_WARDS;
             Await.until("all but so many are refused", () -> Nodes.stat(node, "hearsay.wards_refused") == refused);
@@ -112,9 +120,12 @@ class GuardStreamsOverSocketsTest {
             Nodes.join(nodes.start("honest"), node);
             assertEquals(0, Nodes.stat(node, "hearsay.streams_in_displaced"));
             // Nobody knows them: they are let go, and an honest one comes in.
-            Await.until("the strangers are let go", () -> guards(node) == 1);
-            // Who was refused at once, and told so, depends on whose bytes were read first; none stays connected.
-            assertTrue(sockets.get(0).getInputStream().readAllBytes().length < 100);
+            // Two members that open their streams at the same moment keep both.
+            Await.until("the strangers are let go", () -> guards(node) == 1 || guards(node) == 2);
+            // None stays connected.
+            for (Socket socket : sockets) {
+                assertTrue(socket.getInputStream().readAllBytes().length < 100);
+            }
         } finally {
             for (Socket socket : sockets) {
                 socket.close();

@@ -29,7 +29,7 @@ class HeartbeatsOverSocketsTest {
                     .withAcceptablePause(Duration.ofMillis(500)))
             .build();
 
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {

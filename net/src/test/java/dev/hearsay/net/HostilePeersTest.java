@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 class HostilePeersTest {
     private static final int HEADERS = 28;
 
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
     private final PacketCodec codec = new PacketCodec(new DropCounters());
 
     @AfterEach
@@ -56,7 +56,7 @@ class HostilePeersTest {
         List<Cluster> pair = nodes.cluster("small-", 2);
         try (DatagramSocket attacker = loopback();
                 DatagramSocket victim = loopback()) {
-            victim.setSoTimeout(2_000);
+            victim.setSoTimeout(20_000);
             for (int i = 0; i < 20; i++) {
                 // Fresh news, so that there is something to send along.
                 pair.get(0)
@@ -84,7 +84,7 @@ class HostilePeersTest {
         List<Cluster> pair = nodes.cluster("relay-", 2);
         try (DatagramSocket attacker = loopback();
                 DatagramSocket victim = loopback()) {
-            victim.setSoTimeout(1_000);
+            victim.setSoTimeout(20_000);
             List<Message> parts = new ArrayList<>();
             Address target = Endpoints.toAddress(pair.get(1).self().address());
             for (int i = 0; i < 10; i++) {
@@ -99,6 +99,7 @@ class HostilePeersTest {
                 while (true) {
                     received += receive(victim).length + HEADERS;
                     packets++;
+                    victim.setSoTimeout(1_000);
                 }
             } catch (SocketTimeoutException silence) {
                 assertTrue(packets > 0, "some are answered");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Joining: parallel, cancellable, with a result for each address (the deviation from memberlist's serial join). */
 class JoinTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -67,21 +67,33 @@ class JoinTest {
     }
 
     @Test
-    void a_seed_that_never_answers_times_out_and_delays_no_other() throws Exception {
-        Cluster seed = nodes.start("slow-seed");
+    void a_seed_that_never_answers_times_out() throws Exception {
         Config config =
                 Nodes.FAST.toBuilder().streamTimeout(Duration.ofMillis(300)).build();
         Cluster node = nodes.start(Nodes.builder("slow-node").config(config));
         try (ServerSocket silent = Nodes.silent()) {
             String mute = "127.0.0.1:" + silent.getLocalPort();
 
-            JoinResult result = node.join(mute, Nodes.address(seed)).get(20, TimeUnit.SECONDS);
+            JoinResult result = node.join(mute).get(20, TimeUnit.SECONDS);
 
             assertEquals(
                     new JoinResult.Seed(mute, mute, false, 0, "timed out: no answer within 300 ms"),
                     result.seeds().get(0));
-            assertEquals(1, result.contacted());
         }
+    }
+
+    @Test
+    void a_seed_that_never_answers_delays_no_other() throws Exception {
+        Cluster seed = nodes.start("slow-seed");
+        Cluster node = nodes.start("slow-node");
+        CompletableFuture<JoinResult> join;
+        try (ServerSocket silent = Nodes.silent()) {
+            join = node.join("127.0.0.1:" + silent.getLocalPort(), Nodes.address(seed));
+
+            Nodes.awaitAlive(List.of(node, seed), 2);
+            assertFalse(join.isDone());
+        }
+        assertEquals(1, join.get(20, TimeUnit.SECONDS).contacted());
     }
 
     @Test
@@ -130,14 +142,21 @@ class JoinTest {
         Cluster holder = nodes.start("moved");
         Nodes.join(holder, others.get(0));
         Nodes.awaitAlive(others, 3);
-        holder.close();
-        holder.closed().join();
-        assertEquals(Optional.of(Status.ALIVE), Nodes.status(others.get(0), "moved"), "it went without a word");
-
         Cluster again = nodes.start("moved");
-        JoinResult result = again.join(Nodes.address(others.get(0))).get(60, TimeUnit.SECONDS);
+        List<MemberEvent> events = Nodes.record(others.get(0));
+
+        // In one step of the loop, so that the join arrives while the holder still counts as alive.
+        JoinResult result = CompletableFuture.completedFuture(Nodes.address(others.get(0)))
+                .thenComposeAsync(
+                        seed -> {
+                            holder.close();
+                            return again.join(seed);
+                        },
+                        nodes.loop())
+                .get(60, TimeUnit.SECONDS);
 
         assertEquals(1, result.orThrow().contacted());
+        Await.until("it went without a word", () -> Nodes.saw(events, Kind.FAILED, "moved"));
         for (Cluster other : others) {
             Await.until(
                     () -> other + " sees the new one, not " + other.member("moved"),

@@ -8,6 +8,7 @@ import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedMap;
+import dev.hearsay.core.Config;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,12 +29,16 @@ class JumpingClockTest {
     /** Where Debian has the library, below the folder of the architecture. */
     private static final String LIBRARY = "faketime/libfaketimeMT.so.1";
 
+    /** A process that is slow to start must not be given up: only the clocks of live members count. */
+    private static final Config PATIENT =
+            Nodes.FAST.toBuilder().suspicionMult(100).build();
+
     @Test
     void who_writes_by_a_clock_that_is_ahead_is_told_and_the_others_get_it_when_that_is_set_right(
             @TempDir Path directory) throws Exception {
         Path offset = Files.writeString(directory.resolve("offset"), "+0");
         try (Nodes nodes = new Nodes()) {
-            Cluster right = nodes.start("right");
+            Cluster right = nodes.start(Nodes.builder("right").config(PATIENT));
             SharedMap<String> seen = right.state().map("m", Codec.TEXT);
             try (Writer writer = new Writer(library(), offset, Nodes.address(right))) {
                 assertEquals("written", writer.put("before"));
@@ -135,7 +140,8 @@ class JumpingClockTest {
 
         public static void main(String[] arguments) throws Exception {
             BufferedReader keys = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-            try (Cluster node = Nodes.builder("writer").seeds(arguments[0]).start()) {
+            try (Cluster node =
+                    Nodes.builder("writer").config(PATIENT).seeds(arguments[0]).start()) {
                 Nodes.awaitAlive(List.of(node), 2);
                 for (String key = keys.readLine(); key != null; key = keys.readLine()) {
                     System.out.println(key + ": " + put(node, key));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node that says goodbye when it is closed, if it was told to. */
 class LeaveOnCloseTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {

@@ -13,6 +13,7 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.MemberEvent.Kind;
 import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Config;
 import io.netty.util.NetUtil;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;
@@ -40,7 +41,18 @@ class LifecycleTest {
 
     @Test
     void fifty_nodes_share_the_threads_of_one_runtime() throws Exception {
-        List<Cluster> fifty = nodes.cluster("many-", 50);
+        List<Cluster> fifty = new ArrayList<>();
+        for (int i = 0; i < 50; i++) {
+            // With fast probes, half of them would accuse the others whenever one loop is held up.
+            fifty.add(nodes.start(Nodes.builder("many-" + i).config(Config.lan())));
+        }
+        // The second round tells each of all. What gossip misses, only a periodic exchange would repair.
+        for (int round = 0; round < 2; round++) {
+            for (Cluster node : fifty.subList(1, 50)) {
+                Nodes.join(node, fifty.get(0));
+            }
+        }
+        Nodes.awaitAlive(fifty, 50);
 
         // Loops of an earlier test's runtime may still be ending.
         Await.until("at most " + HearsayRuntime.LOOPS + " loops", () -> loops() <= HearsayRuntime.LOOPS);
@@ -115,8 +127,8 @@ class LifecycleTest {
 
     @Test
     void the_ports_are_free_when_closed_completes() throws Exception {
-        Cluster node = nodes.start("ports");
-        int port = Nodes.port(node);
+        int port = Ports.free();
+        Cluster node = nodes.start(Nodes.builder("ports").bind("127.0.0.1", port));
         for (int i = 0; i < 20; i++) {
             node.close();
             node.close();

@@ -3,7 +3,9 @@ package dev.hearsay.net;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import java.util.List;
+import dev.hearsay.core.Config;
+import io.netty.channel.EventLoop;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -12,14 +14,16 @@ import org.junit.jupiter.api.Test;
 class LoadTest {
     @Test
     void a_node_whose_loop_stood_still_says_for_how_long() throws Exception {
-        HearsayRuntime runtime = HearsayRuntime.create();
-        try (Nodes nodes = new Nodes()) {
-            Cluster node = nodes.start(Nodes.builder("stalled").runtime(runtime));
-            HearsayRuntime.Lane lane = runtime.nextLane();
-            for (HearsayRuntime.Lane each : List.of(lane, runtime.nextLane())) {
-                // An idle node sleeps for up to a period, and cannot see that part of a pause.
-                stall(each, 200 + TimeUnit.NANOSECONDS.toMillis(Nodes.FAST.protocolPeriodNanos()));
-            }
+        // Half the probe timeout counts as a pause, so no shorter one can become the last.
+        Config config = Nodes.FAST.toBuilder()
+                .protocolPeriod(Duration.ofMillis(500))
+                .probeTimeout(Duration.ofMillis(400))
+                .build();
+        try (Nodes nodes = Nodes.onOneLoop()) {
+            Cluster node = nodes.start(Nodes.builder("stalled").config(config));
+
+            // An idle node sleeps for up to a period, and cannot see that part of a pause.
+            stall(nodes.loop(), 200 + TimeUnit.NANOSECONDS.toMillis(config.protocolPeriodNanos()));
             Await.until(
                     () -> "a pause of 200 ms or more, of " + node.stats(),
                     () -> Nodes.stat(node, "hearsay.last_pause_ms") >= 200);
@@ -29,16 +33,14 @@ class LoadTest {
             assertTrue(
                     Nodes.stat(node, "hearsay.lag_worst_minute_ms") >= 200,
                     () -> node.stats().toString());
-        } finally {
-            runtime.close();
         }
     }
 
     /** Keeps the loop from doing anything else, for that long at least. */
-    private static void stall(HearsayRuntime.Lane lane, long millis) throws InterruptedException {
+    private static void stall(EventLoop loop, long millis) throws InterruptedException {
         CountDownLatch entered = new CountDownLatch(1);
         CountDownLatch over = new CountDownLatch(1);
-        lane.loop().execute(() -> {
+        loop.execute(() -> {
             entered.countDown();
             try {
                 assertTrue(over.await(20, TimeUnit.SECONDS));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The life of a member, over real sockets on loopback. */
 class MembershipOverSocketsTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -98,8 +98,11 @@ class MembershipOverSocketsTest {
 
     @Test
     void a_node_that_restarts_under_its_name_is_alive_again() throws Exception {
-        List<Cluster> three = nodes.cluster("restart-", 3);
-        int port = Nodes.port(three.get(2));
+        List<Cluster> three = nodes.cluster("restart-", 2);
+        int port = Ports.free();
+        three.add(nodes.start(Nodes.builder("restart-2").bind("127.0.0.1", port)));
+        Nodes.join(three.get(2), three.get(0));
+        Nodes.awaitAlive(three, 3);
         three.get(2).close();
         three.get(2).closed().get(20, TimeUnit.SECONDS);
         Nodes.awaitStatus(three.get(0), "restart-2", Status.FAILED);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Two processes with one name: over sockets. */
 class NameVotesTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void close() {

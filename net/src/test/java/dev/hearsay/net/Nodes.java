@@ -7,6 +7,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Config;
+import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,15 +22,40 @@ import java.util.function.Function;
 
 /** Starts nodes on loopback for a test, and takes them down with it. */
 final class Nodes implements AutoCloseable {
-    /** Detects in a second or two what the presets detect in five to thirty. */
+    /** Detects in a second or two what the presets detect in five to thirty. Streams have time for a cold JVM. */
     static final Config FAST = Config.local().toBuilder()
             .protocolPeriod(Duration.ofMillis(200))
             .probeTimeout(Duration.ofMillis(100))
             .gossipInterval(Duration.ofMillis(20))
             .suspicionMaxMult(2)
+            .streamTimeout(Duration.ofSeconds(20))
             .build();
 
     private final List<Cluster> started = new ArrayList<>();
+
+    /** Null if the builders choose. */
+    private final HearsayRuntime runtime;
+
+    Nodes() {
+        this(null);
+    }
+
+    private Nodes(HearsayRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    /**
+     * Nodes for tests in which no live member may be suspected. A busy machine holds them all up together, and a node that was held up
+     * accuses nobody.
+     */
+    static Nodes onOneLoop() {
+        return new Nodes(new HearsayRuntime(1));
+    }
+
+    /** The loop of {@link #onOneLoop}. */
+    EventLoop loop() {
+        return runtime.nextLane().loop();
+    }
 
     /** A builder of a fast node on a free port of 127.0.0.1. */
     static Hearsay.Builder builder(String name) {
@@ -41,23 +67,25 @@ final class Nodes implements AutoCloseable {
     }
 
     Cluster start(Hearsay.Builder builder) {
-        Cluster cluster = builder.start();
-        started.add(cluster);
-        return cluster;
+        return start(builder, Hearsay.Builder::start);
     }
 
     /** Starts a node of another kind. */
     <C extends Cluster> C start(Hearsay.Builder builder, Function<Hearsay.Builder, C> how) {
-        C cluster = how.apply(builder);
+        C cluster = how.apply(runtime == null ? builder : builder.runtime(runtime));
         started.add(cluster);
         return cluster;
     }
 
     /** Starts that many nodes, named {@code <prefix>0} and so on, and joins all to the first. */
     List<Cluster> cluster(String prefix, int size) throws Exception {
+        return cluster(prefix, size, FAST);
+    }
+
+    List<Cluster> cluster(String prefix, int size, Config config) throws Exception {
         List<Cluster> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) {
-            nodes.add(start(prefix + i));
+            nodes.add(start(builder(prefix + i).config(config)));
             if (i > 0) {
                 join(nodes.get(i), nodes.get(0));
             }
@@ -66,7 +94,7 @@ final class Nodes implements AutoCloseable {
         return nodes;
     }
 
-    /** Again if the seed does not answer within a second: on a busy machine that happens. */
+    /** Tries again, because a test may need a stream timeout that is too short for a busy machine. */
     static void join(Cluster node, Cluster seed) throws Exception {
         JoinResult result = node.join(address(seed)).get(20, TimeUnit.SECONDS);
         for (int again = 0; again < 20 && result.contacted() == 0; again++) {
@@ -116,6 +144,8 @@ final class Nodes implements AutoCloseable {
 
     /** The events that the node tells from now on. */
     static List<MemberEvent> record(Cluster node) {
+        // A change shows in the view before it is told. A call through the loop waits for that.
+        node.suspicions().join();
         List<MemberEvent> events = new CopyOnWriteArrayList<>();
         node.listen(events::add);
         return events;
@@ -132,6 +162,9 @@ final class Nodes implements AutoCloseable {
 
     @Override
     public void close() {
+        if (runtime != null) {
+            runtime.close();
+        }
         started.forEach(Cluster::close);
         started.forEach(node -> node.closed().exceptionally(failure -> null).join());
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** A node among its own seeds, at whatever address. */
 class OwnAnswerTest {
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -52,7 +52,7 @@ class OwnAnswerTest {
     @Test
     void a_mapped_port_that_leads_back_is_recognised() throws Exception {
         Cluster node = nodes.start("mapped");
-        try (PortMapping mapping = new PortMapping()) {
+        try (PortMapping mapping = new PortMapping(nodes.loop())) {
             mapping.to(Nodes.port(node));
             JoinResult result = node.join("127.0.0.1:" + mapping.port())
                     .get(20, TimeUnit.SECONDS)

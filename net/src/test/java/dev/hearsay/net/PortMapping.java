@@ -1,10 +1,13 @@
 package dev.hearsay.net;
 
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.EventLoop;
+import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.DatagramPacket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -16,19 +19,23 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 
 /** A port of loopback that passes packets and streams on to another, as a router or a container host does. */
 final class PortMapping implements AutoCloseable {
-    private static final int MAX_DATAGRAM = 65_535;
 
     private final ServerSocket tcp;
-    private final DatagramSocket udp;
+    private final Channel udp;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final AtomicInteger streams = new AtomicInteger();
     private final AtomicIntegerArray packets = new AtomicIntegerArray(256);
     private volatile int target;
 
-    PortMapping() throws IOException {
+    /** Packets pass on the loop of the nodes. A thread of their own could be held up alone, which would look like loss. */
+    PortMapping(EventLoop loop) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         tcp = new ServerSocket(Ports.free(), 50, loopback);
-        udp = new DatagramSocket(tcp.getLocalPort(), loopback);
+        udp = HearsayRuntime.TRANSPORT
+                .bindUdp(new InetSocketAddress(loopback, tcp.getLocalPort()))
+                .channel()
+                .get();
+        loop.register(udp).syncUninterruptibly();
     }
 
     /** The port that others see. */
@@ -40,7 +47,7 @@ final class PortMapping implements AutoCloseable {
     void to(int port) {
         target = port;
         start(this::passStreams);
-        start(this::passPackets);
+        udp.pipeline().addLast(new PassPackets());
     }
 
     /** Streams that came through. */
@@ -53,14 +60,13 @@ final class PortMapping implements AutoCloseable {
         return packets.get(kind);
     }
 
-    private void passPackets() throws IOException {
-        byte[] buffer = new byte[MAX_DATAGRAM];
-        InetSocketAddress to = new InetSocketAddress(InetAddress.getLoopbackAddress(), target);
-        while (!udp.isClosed()) {
-            DatagramPacket packet = new DatagramPacket(buffer, buffer.length);
-            udp.receive(packet);
-            packets.incrementAndGet(buffer[0] & 0xFF);
-            udp.send(new DatagramPacket(buffer, packet.getLength(), to));
+    private final class PassPackets extends SimpleChannelInboundHandler<DatagramPacket> {
+        @Override
+        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
+            packets.incrementAndGet(packet.content().getUnsignedByte(0));
+            InetSocketAddress to = new InetSocketAddress(InetAddress.getLoopbackAddress(), target);
+            var unused =
+                    context.writeAndFlush(new DatagramPacket(packet.content().retain(), to));
         }
     }
 
@@ -109,7 +115,7 @@ final class PortMapping implements AutoCloseable {
     /** Passes nothing on any more. */
     void breakDown() throws IOException {
         tcp.close();
-        udp.close();
+        udp.close().syncUninterruptibly();
         for (Socket socket : open) {
             socket.close();
         }

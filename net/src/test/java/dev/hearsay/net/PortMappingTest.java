@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.MemberEvent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,8 +17,8 @@ class PortMappingTest {
 
     @Test
     void a_node_behind_port_mapping_is_probed_answered_and_seen_to_fail_at_the_port_it_advertises() throws Exception {
-        try (Nodes nodes = new Nodes();
-                PortMapping mapping = new PortMapping()) {
+        try (Nodes nodes = Nodes.onOneLoop();
+                PortMapping mapping = new PortMapping(nodes.loop())) {
             int listening = Ports.free();
             Cluster inside = nodes.start(Nodes.builder("inside")
                     .bind("127.0.0.1", listening)
@@ -45,7 +44,8 @@ class PortMappingTest {
                     seen.stream().noneMatch(e -> e.kind() == MemberEvent.Kind.SUSPECTED), () -> "suspected: " + seen);
 
             mapping.breakDown();
-            Nodes.awaitStatus(a, "inside", Status.FAILED);
+            // The status may not last: the node can still open streams, hear of its failure and refute it.
+            Await.until("it fails", () -> Nodes.saw(seen, MemberEvent.Kind.FAILED, "inside"));
         }
     }
 }

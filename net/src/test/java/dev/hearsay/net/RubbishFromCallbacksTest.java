@@ -11,7 +11,9 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.api.node.Callbacks;
+import dev.hearsay.core.Config;
 import dev.hearsay.wire.GossipKey;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -92,8 +94,13 @@ class RubbishFromCallbacksTest {
     void keys_that_cannot_be_kept_are_an_error_in_the_answer() throws Exception {
         GossipKey key = GossipKey.parse("MDEyMzQ1Njc4OWFiY2RlZg==");
         GossipKey next = GossipKey.parse("ZmVkY2JhOTg3NjU0MzIxMA==");
-        Cluster node = nodes.start(
-                Nodes.builder("keeps-nothing").encrypt(key.toBase64()).keyringStore(keys -> {
+        // A query has 16 gossip intervals for its answers.
+        Config patient =
+                Config.lan().toBuilder().gossipInterval(Duration.ofSeconds(1)).build();
+        Cluster node = nodes.start(Nodes.builder("keeps-nothing")
+                .config(patient)
+                .encrypt(key.toBase64())
+                .keyringStore(keys -> {
                     throw new IllegalStateException("thrown on purpose by a test");
                 }));
 

@@ -2,6 +2,8 @@ package dev.hearsay.net;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.MemberEvent;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Real sockets that cannot send. */
@@ -12,8 +14,9 @@ class SendFailureTest {
         try (Nodes nodes = new Nodes()) {
             Cluster node = nodes.start("sender");
             Cluster elsewhere = nodes.start(Nodes.builder("elsewhere").advertise("192.0.2.1"));
+            List<MemberEvent> events = Nodes.record(node);
             Nodes.join(elsewhere, node);
-            Nodes.awaitStatus(node, "elsewhere", Status.ALIVE);
+            Await.until("it has joined", () -> Nodes.saw(events, MemberEvent.Kind.JOINED, "elsewhere"));
             elsewhere.close();
             Nodes.awaitStatus(node, "elsewhere", Status.FAILED);
             Await.until(

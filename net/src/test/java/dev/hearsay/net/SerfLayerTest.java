@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -42,7 +43,7 @@ class SerfLayerTest {
     private static final Config PATIENT =
             Nodes.FAST.toBuilder().gossipInterval(Duration.ofMillis(200)).build();
 
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void close() {
@@ -101,6 +102,12 @@ class SerfLayerTest {
         Await.until(() -> "an event", () -> !heard.isEmpty());
         assertEquals(List.of("deployv2"), heard);
 
+        // Gossip of the second event could overtake the replay of the first.
+        for (Cluster each : List.of(old, older, late)) {
+            Await.until(
+                    "nothing on its way",
+                    () -> Nodes.stat(each, "event_time") == 3 && Nodes.stat(each, "event_queue") == 0);
+        }
         Cluster curious = nodes.start("curious");
         List<String> all = new CopyOnWriteArrayList<>();
         curious.onUserEvent(event -> all.add(event.name() + text(event.payload())));
@@ -152,10 +159,21 @@ class SerfLayerTest {
         QueryResult byName =
                 web.query(QueryRequest.named("load").withNodes("db")).get(20, TimeUnit.SECONDS);
         assertEquals(Set.of("db"), byName.answers().keySet());
+        Set<String> acks = ConcurrentHashMap.newKeySet();
+        var unanswered =
+                web.query(QueryRequest.named("other").withAcks().withTimeout(Duration.ofHours(1)), new QueryListener() {
+                    @Override
+                    public void onAck(String from) {
+                        acks.add(from);
+                    }
+                });
+        Await.until("both acknowledge", () -> acks.equals(Set.of("db", "web")));
+        assertFalse(unanswered.isDone());
+
         QueryResult nobodyListens = web.query(
                         QueryRequest.named("other").withAcks().withTimeout(Duration.ofMillis(300)))
                 .get(20, TimeUnit.SECONDS);
-        assertEquals(Set.of("db", "web"), nobodyListens.acks());
+        assertTrue(nobodyListens.acks().contains("web"), "its own ack cannot be late");
         assertEquals(Set.of("db", "web"), nobodyListens.silent());
         assertFalse(nobodyListens.complete());
     }
@@ -176,7 +194,9 @@ class SerfLayerTest {
             query.respond(new byte[1]);
             query.respond(new byte[1]).whenComplete((ok, e) -> second.complete(String.valueOf(e.getMessage())));
         });
-        assertTrue(node.query(QueryRequest.named("q")).get(5, TimeUnit.SECONDS).complete());
+        assertTrue(node.query(QueryRequest.named("q").withTimeout(Duration.ofHours(1)))
+                .get(20, TimeUnit.SECONDS)
+                .complete());
         assertEquals("response exceeds limit of 1024 bytes", tooLong.get(5, TimeUnit.SECONDS));
         assertEquals("response already sent", second.get(5, TimeUnit.SECONDS));
     }

@@ -87,14 +87,15 @@ class SnapshotKeeperTest {
 
     @Test
     void it_keeps_trying_while_nobody_answers() throws Exception {
-        Cluster other = nodes.start("other");
+        int port = Ports.free();
+        Cluster other = nodes.start(Nodes.builder("other").bind("127.0.0.1", port));
         Cluster first = nodes.start(remembering(false)
                 .config(Nodes.FAST.toBuilder()
                         .reconnectInterval(java.time.Duration.ofMillis(100))
                         .build()));
         Nodes.join(first, other);
         Nodes.awaitAlive(List.of(other, first), 2);
-        int port = Nodes.port(other);
+
         first.close();
         first.closed().get(20, TimeUnit.SECONDS);
         other.close();
@@ -110,14 +111,8 @@ class SnapshotKeeperTest {
 
     @Test
     void a_remembered_address_that_is_its_own_now_does_not_count() throws Exception {
-        Cluster later = nodes.start("later");
-        int port = Nodes.port(later);
-        later.close();
-        later.closed().get(20, TimeUnit.SECONDS);
-        Cluster gone = nodes.start("gone");
-        int own = Nodes.port(gone);
-        gone.close();
-        gone.closed().get(20, TimeUnit.SECONDS);
+        int port = Ports.free();
+        int own = Ports.free();
         Files.writeString(
                 folder.resolve("snapshot"), "alive: gone 127.0.0.1:" + own + "\nalive: later 127.0.0.1:" + port + "\n");
 

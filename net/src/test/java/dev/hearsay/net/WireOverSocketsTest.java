@@ -28,7 +28,7 @@ class WireOverSocketsTest {
             .compress(true)
             .build();
 
-    private final Nodes nodes = new Nodes();
+    private final Nodes nodes = Nodes.onOneLoop();
 
     @AfterEach
     void stop() {
@@ -140,7 +140,8 @@ class WireOverSocketsTest {
             for (Cluster node : pair) {
                 WireStep change = steps.get(step);
                 node.wire(wire -> change.apply(wire.toBuilder()).build());
-                talk(pair, "step-" + step);
+                // A new value each time, or packets of the former setting could still be under way at the next step.
+                talk(pair, step + " of " + node.self().name());
             }
         }
 
