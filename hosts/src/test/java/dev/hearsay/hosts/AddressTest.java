@@ -110,8 +110,7 @@ class AddressTest {
             first.awaitStatus("moving", "alive");
             serf.awaitMember("moving", "10.1.0.2", "alive");
 
-            moving.run("ip", "address", "del", "10.1.0.2/24", "dev", "eth0");
-            moving.run("ip", "address", "add", "10.1.0.9/24", "dev", "eth0");
+            moving.renumber("eth0", "10.1.0.2/24", "10.1.0.9/24");
 
             serf.awaitMember("moving", "10.1.0.9", "alive");
             first.await(
@@ -139,8 +138,7 @@ class AddressTest {
             serf.awaitMember("moving", "10.1.0.2", "alive");
 
             away.unplug("eth0");
-            moving.run("ip", "address", "del", "10.1.0.2/24", "dev", "eth0");
-            moving.run("ip", "address", "add", "10.1.0.9/24", "dev", "eth0");
+            moving.renumber("eth0", "10.1.0.2/24", "10.1.0.9/24");
             first.await(
                     "a sees moving at its new address",
                     () -> first.member("moving").path("address").asText().equals("10.1.0.9"));

@@ -4,15 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** An agent of a host, asked over HTTP from that host, as only it can reach it. */
 final class AgentOnHost {
-    private static final Duration START = Duration.ofSeconds(60);
-    /** How long members may take to agree; a bound, what is waited for comes much sooner. */
-    private static final Duration BOUND = Duration.ofSeconds(60);
-
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Host host;
@@ -52,23 +47,20 @@ final class AgentOnHost {
 
     /** Waits until the condition holds; otherwise fails with what the agent said. */
     void await(String what, Callable<Boolean> condition) throws IOException {
-        await(what, BOUND, condition);
-    }
-
-    private void await(String what, Duration bound, Callable<Boolean> condition) throws IOException {
         try {
-            Await.until(what, bound, condition);
+            Await.until(what, Network.BOUND, condition);
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + "; " + host.name() + " said:\n" + process.log(), e);
         }
     }
 
-    /** Waits until it answers, or has ended. */
+    /** Waits until it has started and answers. HTTP alone answers before {@code -join} is done. */
     void awaitStart() throws IOException {
         await(
                 host.name() + " answers",
-                START,
-                () -> !process.alive() || json("/v1/members").has("members"));
+                () -> !process.alive()
+                        || (process.log().contains("Log data will now stream in")
+                                && json("/v1/members").has("members")));
         if (!process.alive()) {
             throw new AssertionError(host.name() + " has ended:\n" + process.log());
         }

@@ -74,6 +74,13 @@ final class Host implements AutoCloseable {
         return this;
     }
 
+    /** Replaces an address by another of its network, with no moment in which the interface has neither. */
+    void renumber(String device, String from, String to) throws IOException, InterruptedException {
+        run("sysctl", "-qw", "net.ipv4.conf." + device + ".promote_secondaries=1");
+        run("ip", "address", "add", to, "dev", device);
+        run("ip", "address", "del", from, "dev", device);
+    }
+
     /** Pulls the cable of an interface. */
     void unplug(String device) throws IOException, InterruptedException {
         network.cable(port(device), false);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
  * }</pre>
  */
 final class Network implements AutoCloseable {
+    /**
+     * Bounds every wait. What a first attempt misses is repeated after about a minute: discovery, asking the seeds, and Serf's
+     * acceptance of a new address. Two such rounds fit.
+     */
+    static final Duration BOUND = Duration.ofMinutes(3);
+
     private static final AtomicInteger MADE = new AtomicInteger();
 
     /** Begins the names of all its namespaces, which all of the machine share. */

@@ -10,7 +10,6 @@ import io.fabric8.kubernetes.api.model.Container;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -45,7 +44,7 @@ class PodsTest {
                 String probe = "http://" + pod.address() + ":7475/readyz";
                 Await.until(
                         pod.name() + " is ready",
-                        Duration.ofSeconds(60),
+                        Network.BOUND,
                         () -> pods[0].host()
                                 .run("curl", "-fsS", "--noproxy", "*", probe)
                                 .contains("ok"));

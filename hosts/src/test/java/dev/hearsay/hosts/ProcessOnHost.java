@@ -4,13 +4,10 @@ import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /** A program that runs on a host, and what it prints. */
 final class ProcessOnHost implements AutoCloseable {
-    private static final Duration BOUND = Duration.ofSeconds(60);
-
     private final Path log = Files.createTempFile("host-", ".log");
     private final Process process;
 
@@ -29,7 +26,7 @@ final class ProcessOnHost implements AutoCloseable {
     /** Waits until it has printed that. */
     void awaitLog(String text) throws IOException {
         try {
-            Await.until("prints '" + text + "'", BOUND, () -> log().contains(text));
+            Await.until("prints '" + text + "'", Network.BOUND, () -> log().contains(text));
         } catch (AssertionError e) {
             throw new AssertionError(e.getMessage() + ", but:\n" + log(), e);
         }

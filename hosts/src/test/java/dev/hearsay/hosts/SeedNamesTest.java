@@ -7,7 +7,6 @@ import dev.hearsay.net.dns.SmallDns;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,9 +21,6 @@ class SeedNamesTest {
     private static final String SERVICE = "orders-gossip.shop.svc.cluster.local";
 
     private static final String JOIN = "http://127.0.0.1:7474/v1/join";
-
-    /** Longer than the minute after which nodes in company look at their seeds again. */
-    private static final Duration BOUND = Duration.ofSeconds(100);
 
     @TempDir
     Path folder;
@@ -116,7 +112,7 @@ class SeedNamesTest {
         for (AgentOnHost agent : agents) {
             Await.until(
                     count + " members",
-                    BOUND,
+                    Network.BOUND,
                     () -> agent.json("/v1/members").path("members").size() == count);
         }
     }

@@ -5,13 +5,11 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assumptions;
 
 /** A real Serf agent on a host. Where there is no {@code serf}, the test says so and is skipped. */
 final class SerfOnHost {
-    private static final Duration BOUND = Duration.ofSeconds(90);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Host host;
@@ -32,7 +30,7 @@ final class SerfOnHost {
     /** Waits until it lists the member at that address and in that state. */
     void awaitMember(String name, String address, String status) {
         try {
-            Await.until("serf sees " + name + " " + status + " at " + address, BOUND, () -> {
+            Await.until("serf sees " + name + " " + status + " at " + address, Network.BOUND, () -> {
                 for (JsonNode member : JSON.readTree(host.run("serf", "members", "-format=json"))
                         .path("members")) {
                     if (member.path("name").asText().equals(name)) {

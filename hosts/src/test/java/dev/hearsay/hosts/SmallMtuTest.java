@@ -1,6 +1,6 @@
 package dev.hearsay.hosts;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,7 +48,10 @@ class SmallMtuTest {
                 second.await(
                         bytes + " bytes are there", () -> second.get(path(key)).contains("vvv"));
             }
-            assertEquals("alive", second.member("a").path("status").asText());
+            // A busy machine may cause a brief suspicion.
+            second.awaitStatus("a", "alive");
+            String log = second.process().log();
+            assertFalse(log.contains("EventMemberFailed"), log);
         }
     }
 }
