@@ -1,4 +1,5 @@
 """An application with python-consul. The class Application describes its arguments and its output."""
+import os
 import sys
 import threading
 from http.client import HTTPConnection
@@ -42,3 +43,5 @@ sys.stdin.read()
 agent = HTTPConnection(host, int(port))
 agent.request("PUT", "/v1/agent/service/deregister/" + name)
 agent.getresponse()
+# A normal exit aborts if the daemon thread is printing at that moment.
+os._exit(0)
