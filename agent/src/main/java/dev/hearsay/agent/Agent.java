@@ -144,11 +144,7 @@ public final class Agent {
 
     private void listen(Cluster cluster) {
         LOG.info("Hearsay agent starting");
-        LOG.info(
-                "EventMemberJoin: {} {}",
-                cluster.self().name(),
-                HostPort.of(cluster.self().address()).host());
-        cluster.listen(new MemberLog());
+        CatchUp.listen(cluster, new MemberLog());
         cluster.listen(this::heed);
         var unused = cluster.closed()
                 .whenComplete((ok, broken) ->

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.handler;
 
+import dev.hearsay.agent.CatchUp;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -56,15 +57,14 @@ public final class EventHandlers implements AutoCloseable {
     }
 
     /**
-     * Begins to listen. The first event is that this node is there, which the cluster itself does not tell.
+     * Begins to listen. The first event is the join of this node and of the members that it knows already.
      *
      * @param timeout after which a script is killed
      */
     public static EventHandlers start(Cluster cluster, List<HandlerSpec> specs, Duration timeout) {
         EventHandlers handlers = new EventHandlers(cluster);
         handlers.update(specs, timeout);
-        handlers.onMember(new MemberEvent(MemberEvent.Kind.JOINED, cluster.self(), ""));
-        handlers.subscription = cluster.listen(new Cluster.Listener() {
+        handlers.subscription = CatchUp.listen(cluster, new Cluster.Listener() {
             @Override
             public void onEvent(MemberEvent event) {
                 handlers.onMember(event);

@@ -46,7 +46,7 @@ class EventHandlersTest {
     @Test
     void theFirstEventIsThatThisNodeIsThere() throws Exception {
         handle("member-join=echo \"$SERF_SELF_NAME $SERF_SELF_ROLE $SERF_TAG_ROLE\" >> %s; cat >> %s");
-        until("real1 web web", "real1\t127.0.15.1\tweb\trole=web");
+        until("real1 web web", "real1\t127.0.15.1\tweb\trole=web", "real2\t127.0.15.2\tdb\trole=db");
     }
 
     @Test
