@@ -17,6 +17,7 @@ import dev.hearsay.core.Config;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,10 @@ class LinksOverSocketsTest {
 
     @Test
     void aMemberThatIsNotAdmittedGetsNoLink() throws Exception {
-        server = nodes.start(Nodes.builder("server").admission(new Admission() {
+        // The server waits half of this for news of the client before it refuses.
+        Config brief =
+                Nodes.FAST.toBuilder().streamTimeout(Duration.ofSeconds(1)).build();
+        server = nodes.start(Nodes.builder("server").config(brief).admission(new Admission() {
             @Override
             public Optional<String> refuse(ClusterMember member) {
                 return Optional.of(member.name()).filter("client"::equals);
