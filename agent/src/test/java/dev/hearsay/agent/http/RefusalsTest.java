@@ -138,6 +138,15 @@ class RefusalsTest {
     }
 
     @Test
+    void aRefusalThatComesBeforeTheBodySaysThatTheConnectionCloses() throws Exception {
+        String head = "POST /v1/members HTTP/1.1\r\nHost: localhost\r\nContent-Length: 2\r\n\r\n";
+        String[] answers = site.raw(head + "{}" + head).split("HTTP/1.1 405 ");
+        assertEquals(3, answers.length);
+        assertFalse(answers[1].contains("Connection: close"), answers[1]);
+        assertTrue(answers[2].contains("Connection: close"), answers[2]);
+    }
+
+    @Test
     void aHeadThatIsTooLongIs431AndWhatIsNoHttpIs400() throws Exception {
         String address = "127.0.0.1:" + site.server.address().getPort();
         String longHead =

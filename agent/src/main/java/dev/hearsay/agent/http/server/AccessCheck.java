@@ -38,23 +38,6 @@ final class AccessCheck {
      * @throws Problem 401 or 403
      */
     void check(Context context, boolean open) throws Problem {
-        try {
-            checkAll(context, open);
-        } catch (Problem refused) {
-            // A body that nobody reads ends the connection, and its client must know: it would send the next request
-            // into the void.
-            if (isCommand(context)) {
-                context.header("Connection", "close");
-            }
-            throw refused;
-        }
-    }
-
-    private static boolean isCommand(Context context) {
-        return !context.method().equals(HandlerType.GET) && !context.method().equals(HandlerType.HEAD);
-    }
-
-    private void checkAll(Context context, boolean open) throws Problem {
         String named = context.header("Host");
         if (loopback && named != null && !LoopbackHost.matches(named)) {
             throw new Problem(
@@ -71,6 +54,10 @@ final class AccessCheck {
             throw new Problem(
                     403, "cross_origin", "commands from pages of another origin are refused: '" + origin + "'", null);
         }
+    }
+
+    private static boolean isCommand(Context context) {
+        return !context.method().equals(HandlerType.GET) && !context.method().equals(HandlerType.HEAD);
     }
 
     private void checkToken(Context context) throws Problem {

@@ -38,9 +38,9 @@ public final class HttpMeters {
                 .register(registry);
     }
 
-    /** How many requests are under way now. */
-    void underWay(int requests) {
-        underWay.set(requests);
+    /** A request begins (1) or ends (-1). */
+    void addUnderWay(int change) {
+        underWay.addAndGet(change);
     }
 
     /**
@@ -58,9 +58,9 @@ public final class HttpMeters {
                 .increment();
     }
 
-    /** How many streams are open now. */
-    public void streams(int open) {
-        streams.set(open);
+    /** A stream opens (1) or closes (-1). */
+    public void addStreams(int change) {
+        streams.addAndGet(change);
     }
 
     /** A request was refused with that code. */

@@ -12,6 +12,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.ee10.servlet.ServletContextResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,12 +59,12 @@ public final class RequestLimiter implements Filter {
             meters.answered(request.getMethod(), null, 503);
             return;
         }
-        meters.underWay(limits.requests() - free.availablePermits());
+        meters.addUnderWay(1);
         try {
             chain.doFilter(request, response);
         } finally {
             free.release();
-            meters.underWay(limits.requests() - free.availablePermits());
+            meters.addUnderWay(-1);
             meters.answered(request.getMethod(), (String) request.getAttribute(ROUTE), response.getStatus());
         }
     }
@@ -86,6 +87,11 @@ public final class RequestLimiter implements Filter {
             response.setHeader("Retry-After", Integer.toString(problem.retryAfterSeconds()));
         } else if (problem.status() == 503) {
             response.setHeader("Retry-After", RETRY_AFTER_SECONDS);
+        }
+        // Jetty closes the connection if a body is unread. The client must know, or its next request is lost.
+        ServletContextResponse jetty = ServletContextResponse.getServletContextResponse(response);
+        if (!jetty.getRequest().consumeAvailable()) {
+            response.setHeader("Connection", "close");
         }
         Exchange.reply(response, problem.status(), "application/json", Json.bytes(problem.body()));
     }

@@ -71,14 +71,14 @@ public final class EventStreams {
                     limits.streams() + " streams are open, which is the most; come back later",
                     null);
         }
-        meters.streams(limits.streams() - free.availablePermits());
+        meters.addStreams(1);
         try {
             write(exchange, feed, wanted, start, resumed);
         } catch (IOException e) {
             meters.streamBroken();
         } finally {
             free.release();
-            meters.streams(limits.streams() - free.availablePermits());
+            meters.addStreams(-1);
         }
     }
 
