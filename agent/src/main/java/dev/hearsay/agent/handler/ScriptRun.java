@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ final class ScriptRun {
     private final String script;
     private final Map<String, String> environment;
     private final byte[] input;
+    private final LongSupplier nanoTime;
     private final Tail output = new Tail();
 
     /**
@@ -39,9 +41,14 @@ final class ScriptRun {
      * @param input what it can read from its standard input
      */
     ScriptRun(String script, Map<String, String> environment, byte[] input) {
+        this(script, environment, input, System::nanoTime);
+    }
+
+    ScriptRun(String script, Map<String, String> environment, byte[] input, LongSupplier nanoTime) {
         this.script = script;
         this.environment = environment;
         this.input = input;
+        this.nanoTime = nanoTime;
     }
 
     /**
@@ -116,12 +123,12 @@ final class ScriptRun {
 
     private Ended watch(Process process, Duration timeout, Duration slowAfter, Runnable slow)
             throws InterruptedException {
-        long start = System.nanoTime();
+        long start = nanoTime.getAsLong();
         boolean warned = false;
         try (InputStream out = process.getInputStream()) {
             while (!process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 output.readAvailable(out);
-                long ran = System.nanoTime() - start;
+                long ran = nanoTime.getAsLong() - start;
                 if (ran > timeout.toNanos()) {
                     kill(process);
                     return new Ended(-1, true);

@@ -47,11 +47,11 @@ public final class RpcClient implements AutoCloseable {
      * @throws RpcException if the agent refuses us
      */
     public static RpcClient connect(InetSocketAddress at, String authKey) throws IOException, RpcException {
-        return connect(at, authKey, CONNECT_MILLIS);
+        return connect(new Socket(), at, authKey, CONNECT_MILLIS);
     }
 
-    static RpcClient connect(InetSocketAddress at, String authKey, int millis) throws IOException, RpcException {
-        Socket socket = new Socket();
+    static RpcClient connect(Socket socket, InetSocketAddress at, String authKey, int millis)
+            throws IOException, RpcException {
         try {
             socket.connect(at, millis);
             socket.setTcpNoDelay(true);

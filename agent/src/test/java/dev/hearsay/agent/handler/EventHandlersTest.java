@@ -45,7 +45,11 @@ class EventHandlersTest {
 
     @Test
     void theFirstEventIsThatThisNodeIsThere() throws Exception {
-        handle("member-join=echo \"$SERF_SELF_NAME $SERF_SELF_ROLE $SERF_TAG_ROLE\" >> %s; cat >> %s");
+        handlers.close();
+        handlers = EventHandlers.start(
+                cluster,
+                parse("member-join=echo \"$SERF_SELF_NAME $SERF_SELF_ROLE $SERF_TAG_ROLE\" >> %s; cat >> %s"),
+                BOUND);
         until("real1 web web", "real1\t127.0.15.1\tweb\trole=web", "real2\t127.0.15.2\tdb\trole=db");
     }
 
@@ -62,7 +66,10 @@ class EventHandlersTest {
         update(Duration.ofSeconds(3), "user=echo slow >> %s; sleep 600", "user=echo $SERF_USER_EVENT >> %s");
         user("one");
         user("two");
-        Await.until("the other has both", BOUND, () -> lines().containsAll(List.of("one", "two")));
+        Await.until(
+                "one has begun, and the other has both",
+                BOUND,
+                () -> lines().containsAll(List.of("slow", "one", "two")));
         assertEquals(1, lines().stream().filter("slow"::equals).count(), "the first still hangs");
         Await.until(
                 "it was killed and went on", BOUND, () -> handlers.counters().get("handler_runs_killed") == 2);
@@ -131,11 +138,13 @@ class EventHandlersTest {
     }
 
     private void update(Duration timeout, String... specs) {
-        handlers.update(
-                Stream.of(specs)
-                        .map(spec -> HandlerSpec.parse(spec.replace("%s", out.toString())))
-                        .toList(),
-                timeout);
+        handlers.update(parse(specs), timeout);
+    }
+
+    private List<HandlerSpec> parse(String... specs) {
+        return Stream.of(specs)
+                .map(spec -> HandlerSpec.parse(spec.replace("%s", out.toString())))
+                .toList();
     }
 
     private void user(String name) {

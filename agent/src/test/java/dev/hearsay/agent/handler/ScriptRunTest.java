@@ -15,13 +15,13 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What scripts may do to an agent, and what not. */
 class ScriptRunTest {
     private static final Duration LONG = Duration.ofSeconds(30);
-    private static final Duration SHORT = Duration.ofMillis(300);
 
     @TempDir
     Path folder;
@@ -54,9 +54,9 @@ class ScriptRunTest {
     void aScriptThatHangsIsKilledWithItsChildrenAndReportedAsSlow() throws Exception {
         Path pids = folder.resolve("pids");
         // A child, and a child of a child; both outlive a shell that is killed alone.
-        ScriptRun run =
-                script("sleep 600 & echo $! >> " + pids + "; sh -c 'sleep 600 & echo $! >> " + pids + "; wait' & wait");
-        assertTrue(run(run, Duration.ofSeconds(2)).killed());
+        ScriptRun run = hanging("sleep 600 & echo $! >> " + pids + "; sh -c 'sleep 600 & echo $! >> " + pids
+                + "; touch $READY; wait' & wait");
+        assertTrue(run(run, LONG).killed());
         assertEquals(1, slow.get());
         for (String pid : Files.readAllLines(pids)) {
             Await.until(
@@ -71,14 +71,14 @@ class ScriptRunTest {
 
     @Test
     void aScriptThatIgnoresPoliteSignalsIsKilledAllTheSame() throws Exception {
-        assertTrue(run(script("trap '' TERM INT HUP; while :; do sleep 1; done"), SHORT)
+        assertTrue(run(hanging("trap '' TERM INT HUP; touch $READY; while :; do sleep 1; done"), LONG)
                 .killed());
     }
 
     @Test
     void ofAFloodTheLastBytesAreKeptAndTheScriptIsStopped() throws Exception {
-        ScriptRun run = script("yes");
-        assertTrue(run(run, SHORT).killed());
+        ScriptRun run = hanging("yes | head -c 100000; touch $READY; exec yes");
+        assertTrue(run(run, LONG).killed());
         assertEquals(ScriptRun.OUTPUT_BYTES, run.output().length);
         assertTrue(run.outputBytes() > ScriptRun.OUTPUT_BYTES, () -> run.outputBytes() + " bytes");
     }
@@ -135,7 +135,18 @@ class ScriptRunTest {
     }
 
     private ScriptRun.Ended run(ScriptRun run, Duration timeout) throws IOException, InterruptedException {
-        return run.run(timeout, Duration.ofSeconds(1), slow::incrementAndGet);
+        return run.run(timeout, timeout.dividedBy(2), slow::incrementAndGet);
+    }
+
+    /** The clock stands still until the script creates {@code $READY}. Then each reading takes a tenth of the timeout. */
+    private ScriptRun hanging(String script) {
+        Path ready = folder.resolve("ready");
+        AtomicLong now = new AtomicLong();
+        return new ScriptRun(
+                script,
+                Map.of("READY", ready.toString()),
+                new byte[0],
+                () -> now.addAndGet(Files.exists(ready) ? LONG.toNanos() / 10 : 0));
     }
 
     private static ScriptRun script(String script) {

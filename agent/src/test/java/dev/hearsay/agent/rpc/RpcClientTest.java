@@ -8,9 +8,8 @@ import dev.hearsay.agent.log.LogRing;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketTimeoutException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** How long a client waits for an agent. */
@@ -21,18 +20,18 @@ class RpcClientTest {
     void anAgentThatTakesTheConnectionAndSaysNothingIsWaitedForWithinABound() throws Exception {
         try (ServerSocket hung = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             InetSocketAddress at = (InetSocketAddress) hung.getLocalSocketAddress();
-            assertThrows(SocketTimeoutException.class, () -> RpcClient.connect(at, "", BOUND_MILLIS));
+            assertThrows(SocketTimeoutException.class, () -> RpcClient.connect(new Socket(), at, "", BOUND_MILLIS));
         }
     }
 
     @Test
     void whatIsAskedOnceTheAgentHasLetTheClientInMayTakeLonger() throws Exception {
         FakeCluster cluster = FakeCluster.captured();
-        cluster.left = new CompletableFuture<>();
+        Socket socket = new Socket();
         InetSocketAddress free = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         try (RpcServer server = RpcServer.start(free, cluster, new LogRing(), "", () -> {});
-                RpcClient client = RpcClient.connect(server.address(), "", BOUND_MILLIS)) {
-            cluster.left.completeOnTimeout(null, 3 * BOUND_MILLIS, TimeUnit.MILLISECONDS);
+                RpcClient client = RpcClient.connect(socket, server.address(), "", RpcClient.CONNECT_MILLIS)) {
+            assertEquals(0, socket.getSoTimeout(), "reads have no time limit");
             client.leave();
             assertEquals("leave", cluster.done.get(0));
         }

@@ -59,9 +59,20 @@ class SimValidateTest {
                 page);
         assertTrue(page.contains("| window | threshold | mistakes, published | measured | ratio |\n"), page);
         String progress = err.toString(StandardCharsets.UTF_8);
-        assertTrue(progress.startsWith("section 1 of 1, phi: 1 runs, 0 s so far"), progress);
+        assertTrue(progress.matches("(?s)section 1 of 1, phi: 1 runs, [0-9.]+ s so far.*"), progress);
         assertEquals(0, run("-quick", "-section=phi", "-seed=5", "-threads=1"), said());
         assertEquals(page, out.toString(StandardCharsets.UTF_8), "the same with one thread");
+    }
+
+    @Test
+    void progressCountsWholeSecondsFromTheStart() {
+        long[] now = {5_000_000_000L};
+        try (ValidationLine line =
+                new ValidationLine(new PrintStream(err, true, StandardCharsets.UTF_8), false, 1, () -> now[0])) {
+            now[0] += 999_000_000;
+            line.at("phi", 1);
+        }
+        assertEquals("section 1 of 1, phi: 1 runs, 0 s so far", said().strip());
     }
 
     @Test
