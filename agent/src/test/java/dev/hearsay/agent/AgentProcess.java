@@ -23,6 +23,9 @@ public final class AgentProcess implements AutoCloseable {
 
     private static final Duration START = Duration.ofSeconds(60);
 
+    /** Both kinds print this once all listeners are bound and {@code -join} is done. RPC answers earlier. */
+    private static final String STARTED = "Log data will now stream in";
+
     private final String host;
     private final String token;
     private final Path log;
@@ -113,7 +116,10 @@ public final class AgentProcess implements AutoCloseable {
         command.addAll(List.of(more));
         AgentProcess agent = new AgentProcess(host, token, command);
         try {
-            Await.until(name + " answers", START, () -> !agent.members().isEmpty());
+            Await.until(
+                    name + " has started",
+                    START,
+                    () -> agent.log().contains(STARTED) && !agent.members().isEmpty());
         } catch (AssertionError e) {
             String said = Files.readString(agent.log);
             agent.close();

@@ -59,6 +59,8 @@ class AgentRestartTest {
     }
 
     private static void assertStopped(AgentProcess agent) throws Exception {
+        Await.until(
+                "the news has arrived", BOUND, () -> !agent.view("restarted").startsWith("alive"));
         RpcMember seen = agent.members().stream()
                 .filter(member -> member.name().equals("restarted"))
                 .findFirst()

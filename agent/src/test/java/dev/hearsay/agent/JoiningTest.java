@@ -19,8 +19,10 @@ class JoiningTest {
         List<String> seeds = List.of("-retry-join=" + NET + 1, "-retry-join=" + NET + 2, "-retry-interval=1s");
         try (AgentProcess first = AgentProcess.startHearsay("first", NET + 1, seeds.toArray(new String[0]));
                 AgentProcess second = AgentProcess.startHearsay("second", NET + 2)) {
-            Await.until("they have met", BOUND, () -> first.members().size() == 2);
-            assertEquals(2, second.members().size());
+            Await.until(
+                    "they have met",
+                    BOUND,
+                    () -> first.members().size() == 2 && second.members().size() == 2);
         }
     }
 

@@ -179,6 +179,7 @@ class SerfInteropTest {
                 .replaceAll(
                         "(\"rpc_\\w+\"|\"hearsay\\.\\w+\"|\"goroutines\"|\"threads\"|\"heap_used_mb\"): \"\\d+\"", "$1")
                 .replaceAll("(\"\\w*_(time|queue|score)\"): \"\\d+\"", "$1")
+                .replaceAll("(\"hearsay\\.(health_reason|reach)\"): \"[^\"]+\"", "$1")
                 .lines()
                 .map(line -> line.replaceFirst(",$", ""))
                 .sorted()

@@ -51,6 +51,10 @@ class SerfRestartTest {
                 AgentProcess theirs = AgentProcess.startSerf("theirs", THEIRS, "-profile=local", JOIN, RETRY)) {
             try (AgentProcess second = AgentProcess.startHearsay("second", SECOND, "-profile=local", JOIN, RETRY)) {
                 Await.until("seen alive", BOUND, () -> theirs.view("second").startsWith("alive"));
+                Await.until(
+                        "it knows whom to tell",
+                        BOUND,
+                        () -> second.view("ours").startsWith("alive"));
                 second.signal("TERM");
                 assertEquals(1, second.exitCode(), second.log());
             }

@@ -38,7 +38,10 @@ class SnapshotInteropTest {
                 // It writes what it has only when more comes later.
                 Await.until("Serf has written it", BOUND, () -> {
                     fire(stays, "event");
-                    return lines(file).containsAll(Set.of("alive: stays " + STAYS + ":7946", "event-clock: 2"));
+                    Set<String> lines = lines(file);
+                    return lines.contains("alive: stays " + STAYS + ":7946")
+                            && reaches(lines, "event-clock: ", 2)
+                            && reaches(lines, "clock: ", 1);
                 });
                 first.kill();
             }
@@ -59,7 +62,7 @@ class SnapshotInteropTest {
             try (AgentProcess again = AgentProcess.startSerf("restarts", RESTARTS, "-snapshot=" + file)) {
                 Await.until(
                         "Serf has rejoined", BOUND, () -> stays.view("restarts").startsWith("alive"));
-                assertTrue(again.log().contains("previously known node: "), again.log());
+                Await.until("Serf logs the rejoin", BOUND, () -> again.log().contains("previously known node: "));
                 assertTrue(!again.log().contains("Unrecognized"), again.log());
                 // It took our clock over and told the other at the join.
                 Await.until("the event clock is ours", BOUND, () -> eventTime(stays) > 1_000);
@@ -90,6 +93,12 @@ class SnapshotInteropTest {
 
     private static Address at(int last) {
         return Address.ipv4(127, 92, 17, last, 7946);
+    }
+
+    /** A clock skips a value when one event overtakes another. */
+    private static boolean reaches(Set<String> lines, String clock, long time) {
+        return lines.stream()
+                .anyMatch(line -> line.startsWith(clock) && Long.parseLong(line.substring(clock.length())) >= time);
     }
 
     private static Set<String> lines(Path file) throws Exception {

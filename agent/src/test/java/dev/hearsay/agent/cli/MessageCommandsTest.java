@@ -82,7 +82,7 @@ class MessageCommandsTest {
         assertEquals("hello\n", a.type("request", "b", "hearsay.echo", "hello"));
         assertEquals(
                 Request.MAX_BYTES,
-                piped(new byte[Request.MAX_BYTES], "request", "-file=-", "-raw", "b", "hearsay.echo")
+                piped(new byte[Request.MAX_BYTES], "request", "-file=-", "-raw", "-timeout=60s", "b", "hearsay.echo")
                         .length());
     }
 

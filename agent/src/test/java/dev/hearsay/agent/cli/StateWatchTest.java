@@ -1,7 +1,6 @@
 package dev.hearsay.agent.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.config.Setting;
@@ -15,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -97,12 +97,10 @@ class StateWatchTest {
         terminal.blocked = true;
         watch("-type=map");
         byte[] value = "x".repeat(90_000).getBytes(StandardCharsets.UTF_8);
-        int written = 0;
-        while (agent.counted("rpc_events_dropped") == 0) {
-            agent.put("m", "k" + written, value);
-            written++;
-            assertTrue(written < 2000, "nothing is dropped");
+        for (int i = 0; i < 2000 && agent.counted("rpc_events_dropped") == 0; i++) {
+            agent.put("m", "k", value);
         }
+        Await.until("changes are dropped", BOUND, () -> agent.counted("rpc_events_dropped") > 0);
         terminal.open.countDown();
         Await.until("the gap", BOUND, () -> terminal.shown().contains(" left out here: too many at a time"));
     }
@@ -129,12 +127,14 @@ class StateWatchTest {
         exit = new CompletableFuture<>();
         Thread user = new Thread(() -> exit.complete(new Cli(screen, screen).run(args)), "watching-user");
         user.setDaemon(true);
+        // The thread of an earlier watch may still be ending.
+        Set<Thread> earlier = Thread.getAllStackTraces().keySet();
         user.start();
         Await.until(
                 "the watch to begin",
                 BOUND,
                 () -> Thread.getAllStackTraces().keySet().stream()
-                        .anyMatch(thread -> thread.getName().equals("rpc-state-watch")));
+                        .anyMatch(thread -> thread.getName().equals("rpc-state-watch") && !earlier.contains(thread)));
     }
 
     /** What a user sees; takes nothing while it is blocked. */

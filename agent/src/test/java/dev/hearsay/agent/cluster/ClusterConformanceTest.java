@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -31,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,11 +40,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What an application may rely on, over sockets and in virtual time alike. */
 @SuppressWarnings("FutureReturnValueIgnored") // What came of it shows in what the others see.
 class ClusterConformanceTest {
+    /** Probes are frequent, but only refused connections end a suspicion soon. A member that is held up does not fail. */
     private static final Config FAST = Config.local().toBuilder()
             .protocolPeriod(Duration.ofMillis(200))
             .probeTimeout(Duration.ofMillis(100))
             .gossipInterval(Duration.ofMillis(100))
-            .streamTimeout(Duration.ofSeconds(2))
+            .streamTimeout(Duration.ofSeconds(30))
+            .suspicionMult(25)
             .suspicionMaxMult(2)
             .build();
 
@@ -67,7 +71,11 @@ class ClusterConformanceTest {
     }
 
     private List<Cluster> together(Kind kind, int count) throws Exception {
-        List<Cluster> nodes = apart(kind, count);
+        return joined(apart(kind, count));
+    }
+
+    private List<Cluster> joined(List<Cluster> nodes) throws Exception {
+        int count = nodes.size();
         for (int i = 1; i < count; i++) {
             ground.await(nodes.get(i).join(seed(nodes.get(0)))).orThrow();
         }
@@ -94,6 +102,11 @@ class ClusterConformanceTest {
 
     private static String text(Bytes bytes) {
         return new String(bytes.toArray(), StandardCharsets.UTF_8);
+    }
+
+    /** For conditions, which cannot throw checked exceptions. */
+    private <T> T result(CompletableFuture<T> future) {
+        return assertDoesNotThrow(() -> ground.await(future));
     }
 
     /** What the future fails with. */
@@ -249,7 +262,9 @@ class ClusterConformanceTest {
         nodes.get(2).close();
         nodes.get(2).close();
         ground.await(nodes.get(2).closed());
-        ground.await("n2 has failed", () -> status(nodes.get(0), "n2") == Status.FAILED);
+        ground.await(
+                "n2 has failed",
+                () -> status(nodes.get(0), "n2") == Status.FAILED && status(nodes.get(3), "n2") == Status.FAILED);
         assertEquals(Status.LEFT, status(nodes.get(0), "n1"));
         assertTrue(ground.await(nodes.get(0).forceLeave("n2", true)));
         ground.await("n3 has heard of it", () -> status(nodes.get(3), "n2") == null);
@@ -307,43 +322,46 @@ class ClusterConformanceTest {
     @ParameterizedTest
     @EnumSource
     void a_suspicion_says_who_accuses_whom_and_for_how_long_still_and_ends(Kind kind) throws Exception {
-        List<Cluster> nodes = together(kind, 4);
-        assertEquals(List.of(), ground.await(nodes.get(0).suspicions()));
-        nodes.get(3).close();
+        // The suspicion is so brief that another thread could miss it, so listeners ask on their node's loop.
+        ground = kind == Kind.SOCKETS
+                ? new SocketGround(4, node -> node.config(FAST).executor(Runnable::run))
+                : new VirtualGround(4, FAST);
+        List<Cluster> nodes = joined(ground.nodes());
+        BooleanSupplier noSuspects = () -> result(nodes.get(0).suspicions()).isEmpty();
+        ground.await("n0 suspects nobody", noSuspects);
         AtomicReference<Suspected> seen = new AtomicReference<>();
-        ground.await("n0 suspects n3", () -> {
-            try {
-                ground.await(nodes.get(0).suspicions()).forEach(seen::set);
-                return seen.get() != null;
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        });
-        assertEquals("n3", seen.get().member());
+        for (Cluster survivor : nodes.subList(0, 3)) {
+            survivor.listen(event -> survivor.suspicions()
+                    .thenAccept(all -> all.stream()
+                            .filter(each -> each.member().equals("n3"))
+                            .forEach(seen::set)));
+        }
+        nodes.get(3).close();
+        ground.await("n3 is suspected", () -> seen.get() != null);
         assertTrue(Set.of("n0", "n1", "n2").containsAll(seen.get().accusers()), seen.toString());
         assertFalse(seen.get().accusers().isEmpty());
         assertTrue(seen.get().ageNanos() >= 0 && seen.get().leftNanos() >= 0, seen.toString());
         ground.await("n3 has failed", () -> status(nodes.get(0), "n3") == Status.FAILED);
-        assertEquals(List.of(), ground.await(nodes.get(0).suspicions()));
+        assertTrue(result(nodes.get(0).suspicions()).stream()
+                .noneMatch(each -> each.member().equals("n3")));
+        ground.await("n0 suspects nobody", noSuspects);
     }
 
     @ParameterizedTest
     @EnumSource
     void figures_coordinates_and_keys_are_there(Kind kind) throws Exception {
         List<Cluster> nodes = together(kind, 2);
-        ground.await("a round trip is known", () -> {
-            try {
-                return ground.await(nodes.get(0).roundTrip("n0", "n1")).isPresent();
-            } catch (Exception e) {
-                throw new IllegalStateException(e);
-            }
-        });
+        ground.await(
+                "a round trip is known",
+                () -> result(nodes.get(0).roundTrip("n0", "n1")).isPresent());
         assertTrue(ground.await(nodes.get(0).coordinate("nobody")).isEmpty());
-        var places = ground.await(nodes.get(0).coordinates());
-        assertEquals(Set.of("n0", "n1"), places.keySet());
-        assertEquals(
-                ground.await(nodes.get(0).roundTrip("n0", "n1")).orElseThrow(),
-                Duration.ofNanos(places.get("n0").distanceNanos(places.get("n1"))));
+        // Each probe moves the coordinates, also between these two reads.
+        ground.await("the round trip is the distance of the coordinates", () -> {
+            var places = result(nodes.get(0).coordinates());
+            assertEquals(Set.of("n0", "n1"), places.keySet());
+            Duration roundTrip = result(nodes.get(0).roundTrip("n0", "n1")).orElseThrow();
+            return roundTrip.toNanos() == places.get("n0").distanceNanos(places.get("n1"));
+        });
         assertEquals(Map.of(), ground.await(nodes.get(0).phi()));
         assertEquals("2", nodes.get(0).stats().get("members"));
         assertEquals("false", nodes.get(0).stats().get("encrypted"));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 
 /** Nodes on loopback. */
 final class SocketGround implements Ground {
@@ -23,12 +24,12 @@ final class SocketGround implements Ground {
     }
 
     SocketGround(int count, Config config, MessageConfig messages) {
+        this(count, node -> node.config(config).messages(messages));
+    }
+
+    SocketGround(int count, UnaryOperator<Hearsay.Builder> settings) {
         for (int i = 0; i < count; i++) {
-            nodes.add(Hearsay.builder()
-                    .name("n" + i)
-                    .bind("127.0.0.1", 0)
-                    .config(config)
-                    .messages(messages)
+            nodes.add(settings.apply(Hearsay.builder().name("n" + i).bind("127.0.0.1", 0))
                     .start());
         }
     }

@@ -161,6 +161,7 @@ final class Scenario {
                 site.ask("reachability", "-verbose")
                         .with("\\d+\\.\\d\\d sec", "N sec")
                         .unordered());
+        site.awaitCoordinates("b", "c");
         rtt("round trip", "b");
         rtt("round trip between two", "b", "c");
         rtt("round trip of nobody", "nosuch");
@@ -181,7 +182,7 @@ final class Scenario {
     }
 
     private void info() throws Exception {
-        Outcome text = site.ask("info");
+        Outcome text = site.healthyInfo();
         add("info: sections", text.with("(?m)^\t.*\n", ""));
         add(
                 "info: names of figures",

@@ -1,6 +1,8 @@
 package dev.hearsay.agent.conformance;
 
 import dev.hearsay.agent.AgentProcess;
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -122,6 +124,28 @@ final class Site implements AutoCloseable {
         return line(all.toArray(new String[0]));
     }
 
+    /** The output of {@code info} at a health score of 0. A busy machine raises the score for a while. */
+    Outcome healthyInfo() {
+        Outcome[] info = new Outcome[1];
+        Await.until(way.text() + ": info shows a health score of 0", BOUND, () -> {
+            info[0] = ask("info");
+            return info[0].text().contains("\thealth_score = 0\n");
+        });
+        return info[0];
+    }
+
+    /** Waits until {@code a} has probed these members. */
+    void awaitCoordinates(String... names) throws IOException, RpcException {
+        try (RpcClient client = RpcClient.connect(agent("a").rpcAddress(), token)) {
+            for (String name : names) {
+                Await.until(
+                        way.text() + ": the coordinate of " + name,
+                        BOUND,
+                        () -> client.coordinate(name).isPresent());
+            }
+        }
+    }
+
     /** Runs a command line as it is. */
     Outcome line(String... args) throws IOException, InterruptedException {
         return commands.run(List.of(args))
@@ -136,7 +160,8 @@ final class Site implements AutoCloseable {
                 .redirectOutput(dir.resolve("monitor").toFile())
                 .start();
         try {
-            Await.until("log", BOUND, () -> shown().contains("EventMemberJoin: d"));
+            // A recent line: agents remember only their last lines, and each poll adds one.
+            Await.until("log", BOUND, () -> shown().contains("joining: [nosuch.invalid]"));
             new Commands(false).run(List.of("event", "-rpc-addr=" + host("a") + ":7373", "mark", "here"));
             Await.until("event", BOUND, () -> eventShown().lines().count() == 6);
             return Outcome.of(eventShown(), 0).with("LTime: \\d+", "LTime: N").unordered();

@@ -133,9 +133,11 @@ class HttpAgentTest {
             assertTrue(health.get("ready").asBoolean());
             assertEquals(1, health.get("members_live").asInt());
             try (AgentProcess seed = start("seed", 6)) {
-                Await.until("it has joined", BOUND, () -> late.members().size() == 2);
+                Await.until(
+                        "it has joined",
+                        BOUND,
+                        () -> late.members().size() == 2 && seed.members().size() == 2);
                 assertTrue(late.log().contains("HTTP addr: '" + NET + "5:7474'"), late.log());
-                assertEquals(2, seed.members().size());
             }
         }
     }

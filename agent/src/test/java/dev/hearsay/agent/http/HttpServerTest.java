@@ -13,6 +13,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.time.Duration;
@@ -166,6 +167,7 @@ class HttpServerTest {
     void aLeaveIsCarriedOutAndAnsweredBeforeTheAgentEnds() throws Exception {
         HttpRequest.Builder leave = site.request("/v1/leave").POST(HttpRequest.BodyPublishers.noBody());
         assertTrue(site.send(leave).json().get("left").asBoolean());
+        Await.until("the agent is told to end", () -> site.host.exits.get() > 0);
         site.close();
         assertEquals(1, site.host.exits.get());
         assertEquals(List.of("leave"), site.cluster.done);

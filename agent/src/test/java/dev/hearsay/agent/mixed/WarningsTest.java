@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Timeout;
 /** Real Serf agents say nothing about ours, at WARN and above, that they would not say about each other. */
 @Timeout(300)
 class WarningsTest {
-    /** What Serf may say of any member that stands still or has a busy machine, and of its own kind says often. */
+    /** What Serf may say of any member that is killed, stands still or has a busy machine, and of its own kind says often. */
     private static final List<String> OF_A_STOPPED_PROCESS = List.of(
+            "[ERR] memberlist: Push/Pull with NAME failed: dial tcp ADDRESS: connect: connection refused",
             "[ERR] memberlist: Failed fallback ping: read tcp ADDRESS->ADDRESS: i/o timeout",
             "[WARN] memberlist: Was able to connect to NAME but other probes failed, network may be misconfigured");
 
@@ -33,7 +34,8 @@ class WarningsTest {
     @NeedsSerf
     void in_a_mixed_pool_serf_warns_of_nothing_that_it_does_not_warn_of_in_a_pure_one() throws Exception {
         long pid = ProcessHandle.current().pid();
-        String network = "127." + (200 + pid % 50) + "." + (pid / 50 % 100) * 2;
+        // Above the networks of the conformance run, which another JVM may have under way.
+        String network = "127." + (250 + pid % 5) + "." + (pid / 50 % 100) * 2;
         try (Pool pure = new Pool(network, Kind.SERF);
                 Pool mixed = new Pool(network.replaceFirst("\\d+$", "") + ((pid / 50 % 100) * 2 + 1), Kind.OURS)) {
             CompletableFuture<Void> other = CompletableFuture.runAsync(() -> run(pure));

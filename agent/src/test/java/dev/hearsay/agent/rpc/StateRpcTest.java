@@ -206,11 +206,11 @@ class StateRpcTest {
         long seen = 0;
         try (RpcClient slow = agent.connect()) {
             slow.state().watch(null, "");
-            while (agent.counted("rpc_events_dropped") == 0) {
+            while (written < 2000 && agent.counted("rpc_events_dropped") == 0) {
                 agent.put("m", "k", new byte[60_000]);
                 written++;
-                assertTrue(written < 2000, "nothing is dropped");
             }
+            Await.until("changes are dropped", BOUND, () -> agent.counted("rpc_events_dropped") > 0);
             RpcMap item;
             long missed = 0;
             while (seen + missed < written) {

@@ -15,7 +15,9 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Propagation;
 import dev.hearsay.api.node.metrics.FigureMeters;
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.net.Await;
 import dev.hearsay.wire.DropReason;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -148,7 +150,16 @@ class MetersTest {
             site.get("/elsewhere");
             site.send(site.request("/v1/members").method("BREW", java.net.http.HttpRequest.BodyPublishers.noBody()));
             site.cluster.emit(new MemberEvent(MemberEvent.Kind.FAILED, site.cluster.self(), "x"));
-            Map<String, Double> samples = Page.parse(site.metrics()).samples();
+            // A request is counted after its client has the answer.
+            Map<String, Double> samples = new LinkedHashMap<>();
+            Await.until("five requests are counted, and only the scrape is active", Duration.ofSeconds(30), () -> {
+                samples.putAll(Page.parse(site.metrics()).samples());
+                double counted = samples.keySet().stream()
+                        .filter(key -> key.startsWith("hearsay_http_requests_total") && !key.contains("/metrics"))
+                        .mapToDouble(samples::get)
+                        .sum();
+                return counted == 5 && samples.get("hearsay_http_requests_active") == 1;
+            });
             String route = "hearsay_http_requests_total{method=\"GET\",route=\"/v1/members/{name}\",status=";
             assertEquals(1.0, samples.get(route + "\"200\"}"), samples.toString());
             assertEquals(2.0, samples.get(route + "\"404\"}"));
@@ -158,7 +169,6 @@ class MetersTest {
             assertEquals(1.0, samples.get("hearsay_member_events_total{kind=\"failed\"}"));
             assertEquals(0.0, samples.get("hearsay_member_events_total{kind=\"joined\"}"));
             assertEquals(2.0, samples.get("hearsay_members{status=\"alive\"}"));
-            assertEquals(1.0, samples.get("hearsay_http_requests_active"));
         }
     }
 

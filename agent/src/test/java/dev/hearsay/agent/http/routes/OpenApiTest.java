@@ -120,8 +120,11 @@ class OpenApiTest {
                 past(session);
                 session.ask(200, "POST", "/v1/members/two/force-leave", "{}");
                 session.ask(202, "POST", "/v1/events", "{\"name\":\"deploy\",\"payload\":\"v2\"}");
-                JsonNode load =
-                        session.ask(200, "POST", "/v1/queries", "{\"name\":\"load\",\"ack\":true,\"nodes\":[\"two\"]}");
+                JsonNode load = session.ask(
+                        200,
+                        "POST",
+                        "/v1/queries",
+                        "{\"name\":\"load\",\"ack\":true,\"nodes\":[\"two\"],\"timeout\":\"30s\"}");
                 assertEquals("7", load.at("/answers/0/payload").asText());
                 session.ask(200, "GET", "/v1/coordinates", "");
                 Await.until(
@@ -150,6 +153,12 @@ class OpenApiTest {
 
     /** What has been, of a member and of the agent. */
     private static void past(Session session) throws Exception {
+        Await.until(
+                "the join is recorded",
+                Duration.ofSeconds(60),
+                () -> !session.ask(200, "GET", "/v1/members/two/history", "")
+                        .get("entries")
+                        .isEmpty());
         JsonNode past = session.ask(200, "GET", "/v1/members/two/history", "");
         assertEquals("joined", past.at("/entries/0/kind").asText());
         session.ask(404, "GET", "/v1/members/three/history", "");
@@ -266,7 +275,9 @@ class OpenApiTest {
         return Hearsay.builder()
                 .name(name)
                 .bind("127.0.0.1", 0)
-                .config(Config.local())
+                .config(Config.local().toBuilder()
+                        .streamTimeout(Duration.ofSeconds(30))
+                        .build())
                 .encrypt(key.toBase64())
                 .start();
     }

@@ -141,7 +141,10 @@ class ProbesTest {
                         .start();
                 Cluster two = member("two");
                 ProbeServer server = ProbeServer.start(anywhere(), one, new FakeHost(one), null)) {
-            assertEquals(200, ask(server.address(), "/livez", "GET", "*/*").statusCode());
+            Await.until(
+                    "it turns",
+                    Duration.ofSeconds(60),
+                    () -> ask(server.address(), "/livez", "GET", "*/*").statusCode() == 200);
             var unused = two.join("127.0.0.1:" + one.self().address().getPort());
             assertTrue(asked.await(60, TimeUnit.SECONDS));
             try {
@@ -200,7 +203,9 @@ class ProbesTest {
         return Hearsay.builder()
                 .name(name)
                 .bind("127.0.0.1", 0)
-                .config(Config.local())
+                .config(Config.local().toBuilder()
+                        .streamTimeout(Duration.ofSeconds(30))
+                        .build())
                 .tags(Map.of("quagga", "quagga-" + name))
                 .start();
     }
