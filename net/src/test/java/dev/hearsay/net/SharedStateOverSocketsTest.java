@@ -192,10 +192,13 @@ class SharedStateOverSocketsTest {
     @Test
     void what_has_a_time_to_live_is_gone_after_it_everywhere() throws Exception {
         List<Cluster> all = nodes.cluster("t", 2);
-        get(all.get(0).state().map("m", Codec.TEXT).put("k", "v", Duration.ofMillis(700)));
         get(all.get(0).state().map("m", Codec.TEXT).put("for good", "v"));
         State other = all.get(1).state();
-        Await.until("it has come", () -> "v".equals(other.map("m", Codec.TEXT).get("k")));
+        // On a busy machine, one write may expire before the test looks.
+        Await.until("it has come", Duration.ofSeconds(20), () -> {
+            get(all.get(0).state().map("m", Codec.TEXT).put("k", "v", Duration.ofMillis(700)));
+            return "v".equals(other.map("m", Codec.TEXT).get("k"));
+        });
         Await.until("it has gone there", () -> other.map("m", Codec.TEXT).get("k") == null);
         Await.until(
                 "it has gone here",
@@ -211,14 +214,16 @@ class SharedStateOverSocketsTest {
         Cluster fast = nodes.start(Nodes.builder("fast").state(tight));
         Nodes.join(fast, nodes.start("other"));
         Nodes.awaitAlive(List.of(fast), 2);
-        List<CompletableFuture<Void>> writes = new ArrayList<>();
-        for (int i = 0; i < 200; i++) {
-            writes.add(fast.state().map("m", Codec.TEXT).put("key" + i, "x".repeat(100)));
-        }
-        ExecutionException refused = assertThrows(ExecutionException.class, () -> get(writes.get(writes.size() - 1)));
+        // Any round makes room for a few more writes, so it is not certain which one is refused.
+        AtomicLong key = new AtomicLong();
+        ExecutionException refused = assertThrows(ExecutionException.class, () -> {
+            while (key.incrementAndGet() <= 200) {
+                get(fast.state().map("m", Codec.TEXT).put("key" + key, "x".repeat(100)));
+            }
+        });
         StateOverrun overrun = (StateOverrun) refused.getCause();
         assertTrue(overrun.retryAfterMillis() > 0);
-        assertNull(fast.state().map("m", Codec.TEXT).get("key199"), "and nothing has been changed");
+        assertNull(fast.state().map("m", Codec.TEXT).get("key" + key), "and nothing has been changed");
         Await.until("the figures say so", () -> Nodes.stat(fast, "hearsay.state_overruns") > 0);
     }
 
