@@ -7,7 +7,6 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -71,31 +70,36 @@ class ScenarioTest {
 
     @Test
     void with_a_fifth_of_all_packets_lost_nobody_alive_ends_up_dead_and_a_crash_is_noticed() {
-        AtomicInteger falseVerdicts = new AtomicInteger();
-        Seeds.each(Seeds.MANY, seed -> {
-            Simulation sim = Simulation.of(20)
-                    .seed(seed)
-                    .network(Network.lan().withLoss(0.2))
-                    .start();
-            sim.joinAll().run(Duration.ofSeconds(15));
-            // One join in some thousands times out: TCP has lost the same segment six times in a row.
-            sim.nodes(1, 20).stream()
-                    .filter(node -> node.members().live() == 1)
-                    .forEach(node -> sim.join(node.index(), 0));
-            sim.awaitAllSee(20, REPAIRED);
-            sim.run(Duration.ofSeconds(60));
-            sim.crash(7);
-            sim.runUntil(
-                    () -> sim.nodes().stream()
-                            .filter(SimNode::isUp)
-                            .allMatch(node -> node.sees("n7").state() == MemberState.DEAD),
-                    Duration.ofSeconds(90));
-            sim.run(Duration.ofMinutes(2)).loss(0);
-            sim.awaitAgreement(REPAIRED);
-            falseVerdicts.addAndGet(sim.falseVerdicts());
-        });
-        // 20 observers x 19 members x 200 seeds x 3 minutes and more: two are known, and taken back in time.
-        assertTrue(falseVerdicts.get() <= 2, () -> falseVerdicts + " verdicts had to be taken back");
+        Seeds.each(Seeds.MANY, seed -> assertEquals(0, falseVerdictsUnderLoss(seed)));
+    }
+
+    /** With these seeds, one member misses a refutation, and its reminder is lost. */
+    @Test
+    void a_lost_reminder_does_not_replace_the_last_probe() {
+        for (long seed : new long[] {97, 132, 151}) {
+            assertEquals(0, falseVerdictsUnderLoss(seed), "seed " + seed);
+        }
+    }
+
+    private static int falseVerdictsUnderLoss(long seed) {
+        Simulation sim = Simulation.of(20)
+                .seed(seed)
+                .network(Network.lan().withLoss(0.2))
+                .start();
+        sim.joinAll().run(Duration.ofSeconds(15));
+        // One join in some thousands times out: TCP has lost the same segment six times in a row.
+        sim.nodes(1, 20).stream().filter(node -> node.members().live() == 1).forEach(node -> sim.join(node.index(), 0));
+        sim.awaitAllSee(20, REPAIRED);
+        sim.run(Duration.ofSeconds(60));
+        sim.crash(7);
+        sim.runUntil(
+                () -> sim.nodes().stream()
+                        .filter(SimNode::isUp)
+                        .allMatch(node -> node.sees("n7").state() == MemberState.DEAD),
+                Duration.ofSeconds(90));
+        sim.run(Duration.ofMinutes(2)).loss(0);
+        sim.awaitAgreement(REPAIRED);
+        return sim.falseVerdicts();
     }
 
     @Test

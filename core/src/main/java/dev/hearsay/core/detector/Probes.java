@@ -30,7 +30,7 @@ final class Probes {
     /** False if there is no room, or if the member is being probed because of doubt already: then there is no such probe. */
     boolean begin(Probe probe) {
         if (probe.reason() != Probe.Reason.ROUND) {
-            if (doubted(probe.target().name())) {
+            if (redundant(probe)) {
                 return false;
             }
             if (doubts >= MAX_DOUBTS) {
@@ -88,9 +88,11 @@ final class Probes {
         return names;
     }
 
-    private boolean doubted(String name) {
+    /** A reminder is a single ping. It must not take the place of the last probe before a verdict, which follows within its time. */
+    private boolean redundant(Probe next) {
         for (Probe probe : inFlight) {
-            if (probe.reason() != Probe.Reason.ROUND && probe.target().name().equals(name)) {
+            boolean asThorough = probe.reason() == Probe.Reason.DOUBT || probe.reason() == next.reason();
+            if (asThorough && probe.target().name().equals(next.target().name())) {
                 return true;
             }
         }
