@@ -30,21 +30,15 @@ final class CompactAckCodec {
         if (coordinate != null) {
             FixedPoint lengths = FixedPoint.forLengths(coordinate);
             out.octet(lengths.exponent());
-            number(FixedPoint.ERROR.count(coordinate.error()), Short.BYTES, out);
-            number(lengths.count(coordinate.adjustment()), Short.BYTES, out);
-            number(lengths.count(coordinate.height()), Short.BYTES, out);
+            out.u16(FixedPoint.ERROR.count(coordinate.error()));
+            out.u16(lengths.count(coordinate.adjustment()));
+            out.u16(lengths.count(coordinate.height()));
             for (int i = 0; i < Coordinate.DIMENSIONS; i++) {
-                number(lengths.count(coordinate.at(i)), Short.BYTES, out);
+                out.u16(lengths.count(coordinate.at(i)));
             }
         }
         if (ack.stateSum() != 0) {
-            number(ack.stateSum(), Long.BYTES, out);
-        }
-    }
-
-    private static void number(long value, int bytes, RawWriter out) {
-        for (int i = bytes - 1; i >= 0; i--) {
-            out.octet((int) (value >> (i * Byte.SIZE)));
+            out.fixed(ack.stateSum(), Long.BYTES);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.hearsay.wire;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * Every key of the maps that memberlist and Serf send, the names of Go's struct fields, exactly; and of our own frames. Listed
  * in ascending order of their bytes, which is the order they are sent in.
@@ -67,33 +69,32 @@ enum Field {
     ZONE("Zone");
 
     /** The name: ASCII, shorter than 32 characters, so that its msgpack header is one byte. */
-    private final String key;
+    @SuppressWarnings("ImmutableEnumChecker") // Never written to, and never handed out.
+    private final byte[] key;
 
     Field(String key) {
-        this.key = key;
+        this.key = key.getBytes(StandardCharsets.US_ASCII);
     }
 
     /** Bytes of the key on the wire, its header included. */
     int size() {
-        return 1 + key.length();
+        return 1 + key.length;
     }
 
     /** Writes the key with its header and returns the position behind it. */
     int write(byte[] target, int from) {
-        target[from] = (byte) (0xA0 | key.length());
-        for (int i = 0; i < key.length(); i++) {
-            target[from + 1 + i] = (byte) key.charAt(i);
-        }
+        target[from] = (byte) (0xA0 | key.length);
+        System.arraycopy(key, 0, target, from + 1, key.length);
         return from + size();
     }
 
     /** Whether those bytes are this key, without its header. */
     boolean is(byte[] source, int from, int length) {
-        if (length != key.length()) {
+        if (length != key.length) {
             return false;
         }
         for (int i = 0; i < length; i++) {
-            if (source[from + i] != key.charAt(i)) {
+            if (source[from + i] != key[i]) {
                 return false;
             }
         }
@@ -108,6 +109,6 @@ enum Field {
     /** The name as memberlist spells it. */
     @Override
     public String toString() {
-        return key;
+        return new String(key, StandardCharsets.US_ASCII);
     }
 }

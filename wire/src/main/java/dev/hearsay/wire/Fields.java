@@ -22,14 +22,16 @@ final class Fields {
     /** A number, 1 for true, or the length of a byte string. */
     private final long[] values = new long[ALL.length];
 
+    /** The {@link Field#bit()}s of the fields that were read. The arrays are stale for all others. */
+    private long present;
+
     Fields(RawReader in) {
         this.in = in;
-        Arrays.fill(types, RawReader.Type.NIL);
     }
 
     /** Reads a map, keeping the wanted fields; {@code wanted} joins {@link Field#bit()}s. */
     void read(long wanted) throws WireException {
-        Arrays.fill(types, RawReader.Type.NIL);
+        present = 0;
         int entries = in.map();
         for (int i = 0; i < entries; i++) {
             Field field = key(wanted);
@@ -57,13 +59,13 @@ final class Fields {
 
     boolean flag(Field field) throws WireException {
         // Go reads 0 and 1 as booleans, too.
-        RawReader.Type type = types[field.ordinal()];
+        RawReader.Type type = type(field);
         return plain(field, type == RawReader.Type.NUMBER ? type : RawReader.Type.BOOL, "true or false") != 0;
     }
 
     /** A number with a fraction, or without. */
     double real(Field field) throws WireException {
-        RawReader.Type type = types[field.ordinal()];
+        RawReader.Type type = type(field);
         if (type == RawReader.Type.NUMBER) {
             return values[field.ordinal()];
         }
@@ -116,11 +118,7 @@ final class Fields {
         if (length != Long.BYTES) {
             throw new WireException(DropReason.MALFORMED, field + " has " + length + " bytes: must be 8");
         }
-        long value = 0;
-        for (int i = 0; i < Long.BYTES; i++) {
-            value = value << Byte.SIZE | (in.source()[starts[field.ordinal()] + i] & 0xFF);
-        }
-        return value;
+        return RawReader.unsigned(in.source(), starts[field.ordinal()], Long.BYTES);
     }
 
     /** An address in two fields; the IP address has to be there. */
@@ -161,7 +159,7 @@ final class Fields {
 
     /** Sets the reader before a map or an array; false if the field is absent. */
     boolean enter(Field field) throws WireException {
-        RawReader.Type type = types[field.ordinal()];
+        RawReader.Type type = type(field);
         if (type == RawReader.Type.NIL) {
             return false;
         }
@@ -192,6 +190,7 @@ final class Fields {
     private void value(int index) throws WireException {
         RawReader.Type type = in.peek();
         types[index] = type;
+        present |= 1L << index;
         switch (type) {
             case NUMBER -> values[index] = in.number();
             case BOOL -> values[index] = in.bool() ? 1 : 0;
@@ -217,8 +216,12 @@ final class Fields {
         return length;
     }
 
+    private RawReader.Type type(Field field) {
+        return (present & field.bit()) == 0 ? RawReader.Type.NIL : types[field.ordinal()];
+    }
+
     private long plain(Field field, RawReader.Type wanted, String what) throws WireException {
-        RawReader.Type type = types[field.ordinal()];
+        RawReader.Type type = type(field);
         if (type == RawReader.Type.NIL) {
             return 0;
         }

@@ -201,7 +201,8 @@ final class RawWriter {
         }
     }
 
-    private void u16(int value) {
+    /** Two bytes, the higher first, without a header. */
+    void u16(int value) {
         u16At(at, value);
         at += 2;
     }

@@ -58,7 +58,7 @@ final class OtherClocks {
      * may be apart, or nobody can tell.
      */
     long ahead(long now) {
-        if (tooFew()) {
+        if (allClose(now) || tooFew()) {
             return 0;
         }
         List<Long> all = differences(now);
@@ -93,6 +93,21 @@ final class OtherClocks {
         }
     }
 
+    /** The usual case, which is asked about at each write and each tick, needs no median. */
+    private boolean allClose(long now) {
+        long here = shownHere(now);
+        for (long there : shown.values()) {
+            if (here - there > skewMillis || here - there < -skewMillis) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private long shownHere(long now) {
+        return clock.wallMillis(now) - now / NANOS_PER_MILLI;
+    }
+
     private boolean tooFew() {
         forgetIfSet();
         return shown.isEmpty() || shown.size() < members.applyAsInt(FEWEST);
@@ -100,7 +115,7 @@ final class OtherClocks {
 
     /** From the clock that is furthest ahead of this node's to the one that is furthest behind. */
     private List<Long> differences(long now) {
-        long here = clock.wallMillis(now) - now / NANOS_PER_MILLI;
+        long here = shownHere(now);
         List<Long> all = new ArrayList<>();
         for (long there : shown.values()) {
             all.add(here - there);
