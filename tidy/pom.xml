@@ -141,6 +141,20 @@
       <artifactId>hearsay-example-dynamo</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- This orders the build: StrangerTest needs the libraries and plugins that it fetches. -->
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-example-spring-orders-boot-3</artifactId>
+      <version>1.0.0</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
