@@ -62,7 +62,10 @@ public class ReadmeExamplesTest {
     }
 
     private static String output() {
-        return output.toString(StandardCharsets.UTF_8).replace(ownLoopback, "127.0.0.1");
+        // A node that is held up is rightly suspected, also by the nodes of an earlier program, which still print.
+        return output.toString(StandardCharsets.UTF_8)
+                .replaceAll("(?m)^(SUSPECTED|REFUTED) .*\\R?", "")
+                .replace(ownLoopback, "127.0.0.1");
     }
 
     /** Two threads print in any order. */

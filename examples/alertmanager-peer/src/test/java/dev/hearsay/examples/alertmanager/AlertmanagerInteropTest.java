@@ -65,7 +65,8 @@ class AlertmanagerInteropTest {
                 us.awaitLine("up: hearsay at " + US + ":9094");
                 us.awaitLine(
                         "silence new: " + before + " active {job=~\"before.*\"}", "by \"tester\": \"there before us\"");
-                assertTrue(a.lists("hearsay", US), "in the status of the one that we joined");
+                // It answers a join before it merges what we sent.
+                await("a lists us").until(() -> a.lists("hearsay", US));
                 String large = a.silence("large.*", "x".repeat(2000));
                 us.awaitLine("silence new: " + large + " active {job=~\"large.*\"}");
                 us.awaitEnd("heard a message of 2\\d{3} bytes");
@@ -86,7 +87,12 @@ class AlertmanagerInteropTest {
                     a.kill();
                     us.awaitLine("peer failed: " + killed + " at " + A + ":9094");
                     assertEquals(143, us.stop(), "the exit code of a program that SIGTERM ended");
-                    assertTrue(us.output().endsWith("left\n"), us::output);
+                    // Other threads log until the node is closed.
+                    assertTrue(
+                            us.output()
+                                    .replaceAll("(?m)^\\[(DEBUG|WARN)].*\n", "")
+                                    .endsWith("left\n"),
+                            us::output);
                     await("b lists us no longer").until(() -> !b.lists("hearsay", US));
                     assertTrue(b.lists(b.name(), B));
                 }

@@ -10,6 +10,7 @@ import dev.hearsay.api.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,7 +47,8 @@ class RollingDeployTest {
 
     @Test
     void allComeToRunTheVersionAndNeverAreMoreThanTwoAway() throws Exception {
-        start(6, 2, name -> this::install);
+        // The first stays away until a second has its turn.
+        start(6, 2, name -> version -> install(version, () -> mostAway.get() >= 2));
         Rollout rollout = new Rollout(clusters.get(3), "v2", said::add);
         rollout.announce();
         assertTrue(rollout.ended().get(60, TimeUnit.SECONDS), said::toString);
@@ -59,7 +61,12 @@ class RollingDeployTest {
 
     @Test
     void aDeployThatFailsStopsWithTheFirstAndTheNextVersionMendsIt() throws Exception {
-        start(3, 1, name -> version -> !version.equals("bad") && install(version));
+        // A member whose turn comes before the next version reaches it installs the bad one.
+        Callable<Boolean> allHaveHeard = () -> said.stream()
+                        .filter(line -> line.endsWith("heard: deploy good"))
+                        .count()
+                == 3;
+        start(3, 1, name -> version -> !version.equals("bad") && install(version, allHaveHeard));
         Rollout bad = new Rollout(clusters.get(0), "bad", said::add);
         bad.announce();
         assertFalse(bad.ended().get(60, TimeUnit.SECONDS), said::toString);
@@ -67,6 +74,7 @@ class RollingDeployTest {
                 .until(() -> said.stream()
                                 .filter(line -> line.contains("waiting: "))
                                 .map(line -> line.substring(0, line.indexOf(':')))
+                                .filter(name -> !said.contains(name + ": installing bad"))
                                 .distinct()
                                 .count()
                         == 2);
@@ -119,10 +127,18 @@ class RollingDeployTest {
         member.start();
     }
 
-    /** Takes long enough that others ask meanwhile. */
     private boolean install(String version) throws InterruptedException {
+        return install(version, () -> true);
+    }
+
+    /** Takes long enough that others ask meanwhile. */
+    private boolean install(String version, Callable<Boolean> mayEnd) throws InterruptedException {
         mostAway.accumulateAndGet(away.incrementAndGet(), Math::max);
         TimeUnit.MILLISECONDS.sleep(300);
+        await("the installation may end")
+                .dontCatchUncaughtExceptions()
+                .pollDelay(Duration.ZERO)
+                .until(mayEnd);
         away.decrementAndGet();
         return !version.isEmpty();
     }

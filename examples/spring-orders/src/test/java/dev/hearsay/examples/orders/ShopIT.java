@@ -24,11 +24,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.web.client.RestClient;
 
 /** Runs once with each Boot. The gateway and the stock service are in this JVM. */
@@ -36,6 +38,7 @@ import org.springframework.web.client.RestClient;
 class ShopIT {
     private static final String JAR = System.getProperty("application");
     private static final Duration BOUND = Duration.ofMinutes(2);
+    private static final Duration DRAIN = Duration.ofSeconds(1);
 
     private static RestClient gateway;
     private static Cluster gatewayNode;
@@ -52,13 +55,20 @@ class ShopIT {
     void a_rolling_restart_under_load_fails_no_call(Applications applications) throws Exception {
         Set<Integer> answered = ConcurrentHashMap.newKeySet();
         AtomicBoolean done = new AtomicBoolean();
+        Set<Object> inFlight = ConcurrentHashMap.newKeySet();
         Runnable caller = () -> {
             while (!done.get()) {
-                answered.add(gateway.get()
-                        .uri("/stock/paper")
-                        .retrieve()
-                        .body(StockController.Item.class)
-                        .port());
+                Object call = new Object();
+                inFlight.add(call);
+                try {
+                    answered.add(gateway.get()
+                            .uri("/stock/paper")
+                            .retrieve()
+                            .body(StockController.Item.class)
+                            .port());
+                } finally {
+                    inFlight.remove(call);
+                }
             }
         };
         ExecutorService threads = Executors.newCachedThreadPool();
@@ -67,7 +77,15 @@ class ShopIT {
             ConfigurableApplicationContext old = stock;
             await().atMost(BOUND).until(() -> answered.contains(port(old)));
             stock = startStock(applications);
+            LateCalls late = new LateCalls(port(old), inFlight);
+            old.getBeanFactory().registerSingleton("lateCalls", late);
+            long closing = System.nanoTime();
             old.close();
+            assertFalse(late.isRunning(), "the gateway has let go of the old instance");
+            assertTrue(late.drainEndNanos - closing >= DRAIN.toNanos(), "the web server outlasts the drain");
+            await().atMost(BOUND)
+                    .until(() ->
+                            answered.contains(port(stock)) || callers.stream().anyMatch(Future::isDone));
         } finally {
             done.set(true);
             threads.shutdown();
@@ -91,6 +109,7 @@ class ShopIT {
                         "--spring.profiles.active=orders",
                         "--hearsay.name=packaged",
                         "--hearsay.drain=0s",
+                        "--hearsay.join-timeout=" + BOUND,
                         "--hearsay.label=" + gatewayNode.wire().label().text(),
                         "--hearsay.seeds=127.0.0.1:"
                                 + gatewayNode.self().address().getPort())
@@ -142,7 +161,7 @@ class ShopIT {
     }
 
     private static ConfigurableApplicationContext startStock(Applications applications) {
-        return applications.start("spring.profiles.active=stock", "hearsay.drain=1s");
+        return applications.start("spring.profiles.active=stock", "hearsay.drain=" + DRAIN);
     }
 
     private static int port(ApplicationContext context) {
@@ -155,5 +174,42 @@ class ShopIT {
 
     private static void assertContains(String part, String text) {
         assertTrue(text.contains(part), text);
+    }
+
+    /** Stops between the drain and the web server. On a busy machine the withdrawal, or a call, can outlast any fixed drain. */
+    private static final class LateCalls implements SmartLifecycle {
+        private final int port;
+        private final Set<Object> inFlight;
+        private volatile boolean running = true;
+        private volatile long drainEndNanos;
+
+        LateCalls(int port, Set<Object> inFlight) {
+            this.port = port;
+            this.inFlight = inFlight;
+        }
+
+        @Override
+        public void start() {}
+
+        @Override
+        public void stop() {
+            drainEndNanos = System.nanoTime();
+            ConditionFactory waiting = await().pollDelay(Duration.ZERO).atMost(BOUND);
+            waiting.until(
+                    () -> gatewayNode.services().instances("stock").stream().noneMatch(each -> each.port() == port));
+            Set<Object> earlier = Set.copyOf(inFlight);
+            waiting.until(() -> earlier.stream().noneMatch(inFlight::contains));
+            running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+
+        @Override
+        public int getPhase() {
+            return DEFAULT_PHASE - 1;
+        }
     }
 }
