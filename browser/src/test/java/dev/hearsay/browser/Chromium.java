@@ -124,12 +124,14 @@ final class Chromium implements AutoCloseable {
         return driver.findElements(By.cssSelector(css));
     }
 
-    /** Scrolls there and clicks. */
+    /** Scrolls there and clicks. A live page may replace the element in between; then its successor gets the click. */
     Chromium click(String css) {
-        WebElement element = find(css);
-        run("arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", element);
-        element.click();
-        return this;
+        return waits("'" + css + "' takes a click", () -> {
+            WebElement element = find(css);
+            run("arguments[0].scrollIntoView({block: 'center', behavior: 'instant'})", element);
+            element.click();
+            return this;
+        });
     }
 
     /** Types into a field in place of what is there. */

@@ -144,7 +144,7 @@ class DashboardTest {
     @Test
     void answersToAQueryArriveOneByOneAndTheQueryEnds() {
         live(1, "#/query");
-        browser.type("#query-name", "load").click("#query-submit");
+        browser.type("#query-name", "load").type("#query-timeout", "50s").click("#query-submit");
         browser.says("#query-answers", "orders-1")
                 .says("#query-answers", "orders-2")
                 .says("#query-answers", "9");

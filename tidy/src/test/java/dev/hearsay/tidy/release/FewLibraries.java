@@ -5,6 +5,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.QueryRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
@@ -17,7 +18,7 @@ public final class FewLibraries implements Callable<String> {
         try (cluster) {
             cluster.state().map("flags", Codec.TEXT).put("dark", "on").get();
             cluster.onQuery("load", query -> query.respond(new byte[] {1}).join());
-            QueryRequest load = QueryRequest.named("load");
+            QueryRequest load = QueryRequest.named("load").withTimeout(Duration.ofMinutes(1));
             said = "answers: "
                     + cluster.query(load.withNodes("one")).get().answers().size() + "\n"
                     + ask(cluster, load.withTag("role", "^web$")) + "\n" + keepState();
