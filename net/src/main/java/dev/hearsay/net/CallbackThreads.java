@@ -22,8 +22,11 @@ final class CallbackThreads extends ThreadPoolExecutor {
     static final int MAX_THREADS = 256;
     static final long LOOK_NANOS = 50_000_000;
 
-    /** A wake-up waits for at most so many tasks of a loop. */
+    /** A loop with more tasks than these is behind: a wake-up does not wait for them. */
     private static final int MAX_TASKS_AHEAD = 64;
+
+    /** The pause between the wake-ups of such a loop. One for each callback would put it further behind. */
+    private static final long BEHIND_WAKE_NANOS = 500_000;
 
     /** With more tasks between two looks, the next is so near that the watching thread stays. */
     private static final int BUSY_TASKS = 8;
@@ -71,6 +74,7 @@ final class CallbackThreads extends ThreadPoolExecutor {
         private boolean due;
 
         private int repliesDue;
+        private long wokenAt = System.nanoTime() - BEHIND_WAKE_NANOS;
 
         FromLoop(EventLoop loop) {
             this.loop = loop;
@@ -93,9 +97,13 @@ final class CallbackThreads extends ThreadPoolExecutor {
 
         private void submit(Runnable task, int replies) {
             enqueue(task);
-            if (!endsSoon(loop)) {
+            if (!loop.inEventLoop() || loop.isShuttingDown() || !(loop instanceof SingleThreadEventExecutor tasks)) {
                 wake();
                 return;
+            }
+            if (tasks.pendingTasks() > MAX_TASKS_AHEAD && System.nanoTime() - wokenAt >= BEHIND_WAKE_NANOS) {
+                wake();
+                wokenAt = System.nanoTime();
             }
             repliesDue += replies;
             if (!due) {
@@ -113,14 +121,6 @@ final class CallbackThreads extends ThreadPoolExecutor {
             }
             repliesDue = 0;
         }
-    }
-
-    /** Whether the loop itself calls, and will soon have run all its tasks. */
-    private static boolean endsSoon(EventLoop loop) {
-        return loop.inEventLoop()
-                && !loop.isShuttingDown()
-                && loop instanceof SingleThreadEventExecutor tasks
-                && tasks.pendingTasks() <= MAX_TASKS_AHEAD;
     }
 
     private void wake() {

@@ -18,9 +18,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.EventLoop;
 import io.netty.channel.FixedRecvByteBufAllocator;
+import io.netty.channel.MaxMessagesRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -70,8 +72,11 @@ final class PacketChannel {
     /** Begins to read, on the loop of the node. */
     ChannelFuture start(EventLoop loop) {
         channel = socket.channel().get();
+        MaxMessagesRecvByteBufAllocator buffers = channel instanceof NioDatagramChannel
+                ? new ReceiveBuffers(MAX_DATAGRAM)
+                : new FixedRecvByteBufAllocator(MAX_DATAGRAM);
         channel.config()
-                .setRecvByteBufAllocator(new FixedRecvByteBufAllocator(MAX_DATAGRAM).maxMessagesPerRead(READ_BATCH))
+                .setRecvByteBufAllocator(buffers.maxMessagesPerRead(READ_BATCH))
                 .setWriteBufferWaterMark(new WriteBufferWaterMark(MAX_UNSENT_BYTES / 2, MAX_UNSENT_BYTES));
         channel.pipeline().addLast(new Incoming());
         return loop.register(channel);
