@@ -38,6 +38,13 @@ public final class UserEvents {
 
     private static final int EVENT_COST = 32;
 
+    /** The events of one time, with their totals, so that forgetting them needs no look at each. */
+    private static final class Bucket {
+        final Set<Message.UserEvent> events = new LinkedHashSet<>();
+        long sum;
+        long bytes;
+    }
+
     private final LamportClock clock;
     private final SerfConfig config;
     private final Sizes sizes;
@@ -46,7 +53,7 @@ public final class UserEvents {
     private final Counters counters;
 
     /** The events of each time from {@link #first} on, at that time modulo {@value #BUFFER}. Grows on demand: most nodes hear few events. */
-    private final List<@Nullable Set<Message.UserEvent>> remembered = new ArrayList<>();
+    private final List<@Nullable Bucket> remembered = new ArrayList<>();
 
     private long bytes;
     private long sum;
@@ -130,9 +137,9 @@ public final class UserEvents {
         }
         List<Message.UserEvent> all = new ArrayList<>();
         for (long time = first; time < clock.time(); time++) {
-            Set<Message.UserEvent> events = find(time);
-            if (events != null) {
-                all.addAll(events);
+            Bucket bucket = find(time);
+            if (bucket != null) {
+                all.addAll(bucket.events);
             }
         }
         return List.copyOf(all);
@@ -153,11 +160,15 @@ public final class UserEvents {
         // Whether to coalesce is not told in push/pulls: it makes no other event of it.
         Message.UserEvent plain =
                 event.coalesce() ? new Message.UserEvent(event.time(), event.name(), event.payload(), false) : event;
-        if (!at(event.time()).add(plain)) {
+        Bucket bucket = at(event.time());
+        if (!bucket.events.add(plain)) {
             counters.count(Counter.USER_EVENTS_REPEATED);
             return;
         }
-        sum += hash(event);
+        long hash = hash(event);
+        bucket.sum += hash;
+        bucket.bytes += cost(event);
+        sum += hash;
         bytes += cost(event);
         counters.count(Counter.USER_EVENTS);
         if (event.time() >= clock.newsFrom()) {
@@ -171,20 +182,20 @@ public final class UserEvents {
         }
     }
 
-    private @Nullable Set<Message.UserEvent> find(long time) {
+    private @Nullable Bucket find(long time) {
         return slot(time) < remembered.size() ? remembered.get(slot(time)) : null;
     }
 
-    private Set<Message.UserEvent> at(long time) {
-        Set<Message.UserEvent> events = find(time);
-        if (events == null) {
+    private Bucket at(long time) {
+        Bucket bucket = find(time);
+        if (bucket == null) {
             while (remembered.size() <= slot(time)) {
                 remembered.add(null);
             }
-            events = new LinkedHashSet<>();
-            remembered.set(slot(time), events);
+            bucket = new Bucket();
+            remembered.set(slot(time), bucket);
         }
-        return events;
+        return bucket;
     }
 
     private static int slot(long time) {
@@ -201,12 +212,10 @@ public final class UserEvents {
     }
 
     private void forgetFirst() {
-        Set<Message.UserEvent> events = find(first);
-        if (events != null) {
-            for (Message.UserEvent event : events) {
-                sum -= hash(event);
-                bytes -= cost(event);
-            }
+        Bucket bucket = find(first);
+        if (bucket != null) {
+            sum -= bucket.sum;
+            bytes -= bucket.bytes;
             remembered.set(slot(first), null);
         }
         first++;

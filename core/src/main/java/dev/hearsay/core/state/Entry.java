@@ -82,6 +82,11 @@ public record Entry(
         return sealed(id, version, deleted, when, writer, ends, value);
     }
 
+    /** An equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
+    Entry sharingId(Entry earlier) {
+        return new Entry(earlier.id, stamp, deleted, time, writer, expires, value, extra, hash);
+    }
+
     /** The same, written anew. */
     Entry again(long newStamp, long by) {
         return sealed(id, newStamp, deleted, newStamp, by, expires, value);

@@ -12,7 +12,10 @@ final class HashIndex {
     private static final int FIRST_SLOTS = 4;
 
     private final long seed;
+
+    /** 0 in a free slot. */
     private long[] hashes = new long[FIRST_SLOTS];
+
     private @Nullable Entry[] entries = new Entry[FIRST_SLOTS];
     private int size;
 
@@ -23,6 +26,11 @@ final class HashIndex {
 
     @Nullable Entry find(long hash) {
         return entries[slot(hash)];
+    }
+
+    /** Whether there is an entry with that hash. A hit reads one array only. */
+    boolean contains(long hash) {
+        return hash == 0 ? find(hash) != null : hashes[slot(hash)] == hash;
     }
 
     /** Visits all hashes, in no order, without touching the entries. */
@@ -56,7 +64,7 @@ final class HashIndex {
                 gap = at;
             }
         }
-        entries[gap] = null;
+        set(gap, 0, null);
         size--;
     }
 
@@ -79,7 +87,7 @@ final class HashIndex {
     /** Where the hash is, or the free slot where it belongs. */
     private int slot(long hash) {
         int at = home(hash);
-        while (entries[at] != null && hashes[at] != hash) {
+        while (hashes[at] != hash && (hashes[at] != 0 || entries[at] != null)) {
             at = wrap(at + 1);
         }
         return at;

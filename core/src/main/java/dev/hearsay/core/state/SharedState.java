@@ -173,9 +173,10 @@ public final class SharedState {
     }
 
     /** Merges an entry that has come, and tells it on if it is new. */
-    private Outcome merge(Entry entry, int hops, long now, Outbox out) {
+    private Outcome merge(Entry arrived, int hops, long now, Outbox out) {
         counters.count(Counter.STATE_COPIES);
-        Entry before = table.find(entry.id());
+        Entry before = table.find(arrived.id());
+        Entry entry = before == null ? arrived : arrived.sharingId(before);
         Outcome outcome = merging.merge(entry, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);

@@ -219,7 +219,7 @@ final class Spreading {
     void onAnnounced(Address from, List<Long> hashes, boolean large, long now, Outbox out) {
         List<Long> missing = new ArrayList<>();
         for (long hash : hashes) {
-            if (table.find(hash) == null && requested.add(hash, from, large, now)) {
+            if (!table.contains(hash) && requested.add(hash, from, large, now)) {
                 missing.add(hash);
             }
         }

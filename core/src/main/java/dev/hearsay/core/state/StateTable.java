@@ -52,6 +52,10 @@ final class StateTable {
         return byHash.find(hash);
     }
 
+    boolean contains(long hash) {
+        return byHash.contains(hash);
+    }
+
     /** All entries by id; read only. */
     NavigableMap<EntryId, Entry> entries() {
         return entries;

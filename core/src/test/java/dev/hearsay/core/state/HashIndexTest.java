@@ -1,5 +1,6 @@
 package dev.hearsay.core.state;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import dev.hearsay.core.Bytes;
@@ -25,6 +26,7 @@ class HashIndexTest {
             }
             for (int each = 0; each < expected.length; each++) {
                 assertSame(expected[each], index.find(each));
+                assertEquals(expected[each] != null, index.contains(each));
             }
         }
     }
