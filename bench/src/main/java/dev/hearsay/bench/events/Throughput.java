@@ -52,6 +52,7 @@ public final class Throughput {
             "user_events_stale",
             "updates_dropped",
             "listener_events_dropped",
+            "state_listener_dropped",
             "state_overruns",
             "state_hot_dropped",
             "state_withheld",
