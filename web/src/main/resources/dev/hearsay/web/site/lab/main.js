@@ -107,7 +107,8 @@ async function start() {
   listenToKeys(parts);
   onThemeChange(loop.wake);
   addEventListener("resize", loop.wake);
-  addEventListener("hashchange", () => session.follow(location.hash));
+  // Not location.hash: the step before may have rewritten it meanwhile.
+  addEventListener("hashchange", (event) => session.follow(new URL(event.newURL).hash));
   await session.loadLink(location.hash.length > 1 ? location.hash : firstExample(), { isNew: false });
   loop.start(parts);
   document.documentElement.dataset.ready = "true";
