@@ -63,7 +63,7 @@ public final class Idle {
                 printTable(age + " to " + (age + seconds) + " s after the last start", runs, IdleRun::end);
                 age += seconds;
             }
-            printTable("the whole time", runs, IdleRun::endBytes);
+            printTable("the whole time", runs, IdleRun::totals);
         } finally {
             runs.forEach(IdleRun::close);
         }
@@ -80,10 +80,8 @@ public final class Idle {
                 figures.computeIfAbsent(figure.getKey(), name -> new double[RUNS])[i] = figure.getValue();
             }
         }
-        if (!figures.isEmpty()) {
-            System.out.println("-- " + title);
-            figures.forEach(Idle::print);
-        }
+        System.out.println("-- " + title);
+        figures.forEach(Idle::print);
     }
 
     private static void print(String name, double[] runs) {

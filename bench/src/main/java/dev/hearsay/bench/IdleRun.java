@@ -14,6 +14,8 @@ final class IdleRun implements AutoCloseable {
     /** Linux rounds the user time and the system time of a process to 10 ms each. */
     private static final long ROUNDING_NANOS = 20_000_000;
 
+    private static final String ALL_CPU = "millicores: all";
+
     private final Process process;
     private final int members;
     private Map<String, Long> sentBefore = Map.of();
@@ -21,6 +23,8 @@ final class IdleRun implements AutoCloseable {
     private long cpuBefore;
     private long begunAt;
     private long bytesBegunAt;
+    private double millicoresOfWindows;
+    private int windows;
 
     /** Starts a pool of so many members. One member is an agent, started by the launcher. */
     IdleRun(int members) throws IOException {
@@ -71,13 +75,16 @@ final class IdleRun implements AutoCloseable {
                 figures.merge("wake-ups/s: " + name, thread.wakeUps() / memberSeconds, Double::sum);
             }
         }
+        millicoresOfWindows += figures.getOrDefault(ALL_CPU, 0.0);
+        windows++;
         figures.put("resident MB of the process", Machine.residentBytes(process.pid()) / (double) (1 << 20));
         return figures;
     }
 
-    /** Bytes a second and member since {@link #beginBytes}, by kind. */
-    Map<String, Double> endBytes() throws IOException {
+    /** The mean processor time of all windows, and bytes a second and member since {@link #beginBytes}, by kind. */
+    Map<String, Double> totals() throws IOException {
         Map<String, Double> figures = new TreeMap<>();
+        figures.put(ALL_CPU, millicoresOfWindows / windows);
         Map<String, Long> sent = sent();
         double byteSeconds = Machine.seconds(bytesBegunAt) * members;
         sent.forEach((kind, bytes) ->
