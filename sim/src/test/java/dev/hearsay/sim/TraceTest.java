@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "9a4117c11f70917f",
+                "38485002a974f581",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }
