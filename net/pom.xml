@@ -223,6 +223,7 @@
             <configuration>
               <includes>
                 <include>**/NettyVersionTest.java</include>
+                <include>**/PacketSocketTest.java</include>
                 <include>**/NetworkChecksTest.java</include>
                 <include>**/CloseTest.java</include>
                 <include>**/RedeployTest.java</include>
@@ -282,6 +283,7 @@
                 <configuration>
                   <includes>
                     <include>**/TransportTest.java</include>
+                    <include>**/PacketSocketTest.java</include>
                     <include>**/LifecycleTest.java</include>
                     <include>**/JoinTest.java</include>
                     <include>**/GuardStreamsOverSocketsTest.java</include>

@@ -3,6 +3,8 @@ package dev.hearsay.net;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.net.transport.BoundSocket;
+import dev.hearsay.net.transport.PacketSocket;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,7 +19,7 @@ import java.util.Locale;
  * @param tcp for streams that peers open
  * @param local what both are bound to
  */
-record Sockets(BoundSocket udp, BoundSocket tcp, InetSocketAddress local) {
+record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSocketAddress local) {
     /** How often a free port is looked for: the one that UDP got may be taken for TCP. */
     private static final int PORT_ATTEMPTS = 32;
 
@@ -29,7 +31,7 @@ record Sockets(BoundSocket udp, BoundSocket tcp, InetSocketAddress local) {
      */
     static Sockets bind(InetAddress ip, int port) {
         for (int attempt = 1; ; attempt++) {
-            BoundSocket udp = bindUdp(ip, port);
+            BoundSocket<PacketSocket> udp = bindUdp(ip, port);
             int chosen = udp.port();
             try {
                 return new Sockets(udp, bindTcp(ip, chosen), new InetSocketAddress(ip, chosen));
@@ -53,7 +55,7 @@ record Sockets(BoundSocket udp, BoundSocket tcp, InetSocketAddress local) {
         close(tcp);
     }
 
-    private static BoundSocket bindUdp(InetAddress ip, int port) {
+    private static BoundSocket<PacketSocket> bindUdp(InetAddress ip, int port) {
         try {
             return HearsayRuntime.TRANSPORT.bindUdp(new InetSocketAddress(ip, port));
         } catch (IOException e) {
@@ -61,7 +63,7 @@ record Sockets(BoundSocket udp, BoundSocket tcp, InetSocketAddress local) {
         }
     }
 
-    private static BoundSocket bindTcp(InetAddress ip, int port) {
+    private static BoundSocket<Channel> bindTcp(InetAddress ip, int port) {
         try {
             return HearsayRuntime.TRANSPORT.bindTcp(new InetSocketAddress(ip, port));
         } catch (IOException e) {
@@ -75,7 +77,7 @@ record Sockets(BoundSocket udp, BoundSocket tcp, InetSocketAddress local) {
         return new HearsayException("cannot bind " + Endpoints.text(ip, port) + " (" + protocol + "): " + lower, cause);
     }
 
-    private static void close(BoundSocket socket) {
+    private static void close(BoundSocket<?> socket) {
         try {
             socket.unused().close();
         } catch (IOException e) {

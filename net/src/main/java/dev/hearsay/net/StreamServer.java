@@ -65,9 +65,9 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     private final ChannelContext channels;
     private final NodeDriver driver;
     private final StreamClient own;
-    private final BoundSocket socket;
+    private final BoundSocket<Channel> socket;
 
-    /** Made on the loop, as that of {@link PacketChannel}. */
+    /** Made on the loop: Netty leaves something in the thread that makes a channel, which may outlive the application. */
     @SuppressWarnings("NullAway.Init") // Since start().
     private Channel listening;
 

@@ -1,10 +1,9 @@
 package dev.hearsay.net;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
+import dev.hearsay.core.Address;
+import dev.hearsay.net.transport.BoundSocket;
+import dev.hearsay.net.transport.PacketSocket;
 import io.netty.channel.EventLoop;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.channel.socket.DatagramPacket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -21,7 +20,8 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 final class PortMapping implements AutoCloseable {
 
     private final ServerSocket tcp;
-    private final Channel udp;
+    private final EventLoop loop;
+    private final PacketSocket udp;
     private final List<Socket> open = new CopyOnWriteArrayList<>();
     private final AtomicInteger streams = new AtomicInteger();
     private final AtomicIntegerArray packets = new AtomicIntegerArray(256);
@@ -31,11 +31,11 @@ final class PortMapping implements AutoCloseable {
     PortMapping(EventLoop loop) throws IOException {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         tcp = new ServerSocket(Ports.free(), 50, loopback);
-        udp = HearsayRuntime.TRANSPORT
-                .bindUdp(new InetSocketAddress(loopback, tcp.getLocalPort()))
-                .channel()
-                .get();
-        loop.register(udp).syncUninterruptibly();
+        this.loop = loop;
+        BoundSocket<PacketSocket> bound =
+                HearsayRuntime.TRANSPORT.bindUdp(new InetSocketAddress(loopback, tcp.getLocalPort()));
+        udp = loop.submit(() -> bound.channel().get()).syncUninterruptibly().getNow();
+        loop.submit(() -> udp.start(loop, new PassPackets()).isDone()).syncUninterruptibly();
     }
 
     /** The port that others see. */
@@ -47,7 +47,6 @@ final class PortMapping implements AutoCloseable {
     void to(int port) {
         target = port;
         start(this::passStreams);
-        udp.pipeline().addLast(new PassPackets());
     }
 
     /** Streams that came through. */
@@ -60,14 +59,25 @@ final class PortMapping implements AutoCloseable {
         return packets.get(kind);
     }
 
-    private final class PassPackets extends SimpleChannelInboundHandler<DatagramPacket> {
+    private final class PassPackets implements PacketSocket.Listener {
         @Override
-        protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-            packets.incrementAndGet(packet.content().getUnsignedByte(0));
-            InetSocketAddress to = new InetSocketAddress(InetAddress.getLoopbackAddress(), target);
-            var unused =
-                    context.writeAndFlush(new DatagramPacket(packet.content().retain(), to));
+        public void onPacket(byte[] packet, InetSocketAddress from) {
+            if (target != 0) {
+                packets.incrementAndGet(packet[0] & 0xFF);
+                udp.write(packet, Address.ipv4(127, 0, 0, 1, target));
+            }
         }
+
+        @Override
+        public void onBatchEnd() {
+            udp.flush();
+        }
+
+        @Override
+        public void onSendFailed(Address to, Throwable cause) {}
+
+        @Override
+        public void onReceiveFailed(Throwable cause) {}
     }
 
     private void passStreams() throws IOException {
@@ -115,7 +125,7 @@ final class PortMapping implements AutoCloseable {
     /** Passes nothing on any more. */
     void breakDown() throws IOException {
         tcp.close();
-        udp.close().syncUninterruptibly();
+        loop.submit(() -> udp.close().isDone()).syncUninterruptibly();
         for (Socket socket : open) {
             socket.close();
         }

@@ -1,6 +1,5 @@
 package dev.hearsay.net.transport;
 
-import io.netty.channel.Channel;
 import java.io.Closeable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -13,4 +12,4 @@ import java.util.function.Supplier;
  * @param registered whether a selector still knows the socket, which keeps the port taken even after a close
  * @param unused closes a socket that never got its channel
  */
-public record BoundSocket(int port, Supplier<Channel> channel, BooleanSupplier registered, Closeable unused) {}
+public record BoundSocket<C>(int port, Supplier<C> channel, BooleanSupplier registered, Closeable unused) {}

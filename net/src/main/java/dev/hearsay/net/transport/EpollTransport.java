@@ -17,7 +17,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
-/** Netty's native transport for Linux. It sends all datagrams of a flush with one {@code sendmmsg}. */
+/** Netty's native transport for Linux. */
 final class EpollTransport implements Transport {
     // From linux/in.h.
     private static final int IPPROTO_IP = 0;
@@ -49,8 +49,8 @@ final class EpollTransport implements Transport {
     }
 
     @Override
-    public BoundSocket bindUdp(InetSocketAddress address) throws IOException {
-        return open(Socket::newSocketDgram, EpollDatagramChannel::new, socket -> {
+    public BoundSocket<PacketSocket> bindUdp(InetSocketAddress address) throws IOException {
+        return open(Socket::newSocketDgram, EpollPacketSocket::new, socket -> {
             socket.setReceiveBufferSize(SOCKET_BUFFER);
             socket.setSendBufferSize(SOCKET_BUFFER);
             socket.setIntOpt(IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_DONT);
@@ -59,7 +59,7 @@ final class EpollTransport implements Transport {
     }
 
     @Override
-    public BoundSocket bindTcp(InetSocketAddress address) throws IOException {
+    public BoundSocket<Channel> bindTcp(InetSocketAddress address) throws IOException {
         return open(Socket::newSocketStream, EpollServerSocketChannel::new, socket -> {
             // As the JDK does: connections of the last process must not block a restart.
             socket.setReuseAddress(true);
@@ -78,14 +78,14 @@ final class EpollTransport implements Transport {
         void apply(Socket socket) throws IOException;
     }
 
-    private static BoundSocket open(Supplier<Socket> make, IntFunction<Channel> channel, Setup setup)
+    private static <C> BoundSocket<C> open(Supplier<Socket> make, IntFunction<C> channel, Setup setup)
             throws IOException {
         Socket socket = null;
         try {
             socket = make.get();
             setup.apply(socket);
             int descriptor = socket.intValue();
-            return new BoundSocket(
+            return new BoundSocket<>(
                     socket.localAddress().getPort(), () -> channel.apply(descriptor), () -> false, socket::close);
         } catch (IOException | ChannelException e) {
             if (socket != null) {

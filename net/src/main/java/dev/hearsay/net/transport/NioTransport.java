@@ -1,5 +1,6 @@
 package dev.hearsay.net.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.socket.nio.NioDatagramChannel;
@@ -36,14 +37,14 @@ final class NioTransport implements Transport {
     }
 
     @Override
-    public BoundSocket bindUdp(InetSocketAddress address) throws IOException {
+    public BoundSocket<PacketSocket> bindUdp(InetSocketAddress address) throws IOException {
         DatagramChannel socket = DatagramChannel.open();
         try {
             socket.setOption(StandardSocketOptions.SO_RCVBUF, SOCKET_BUFFER);
             socket.setOption(StandardSocketOptions.SO_SNDBUF, SOCKET_BUFFER);
             allowFragments(socket);
             int port = socket.bind(address).socket().getLocalPort();
-            return new BoundSocket(port, () -> new NioDatagramChannel(socket), socket::isRegistered, socket);
+            return new BoundSocket<>(port, () -> new NioPacketSocket(socket), socket::isRegistered, socket);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -61,11 +62,11 @@ final class NioTransport implements Transport {
     }
 
     @Override
-    public BoundSocket bindTcp(InetSocketAddress address) throws IOException {
+    public BoundSocket<Channel> bindTcp(InetSocketAddress address) throws IOException {
         ServerSocketChannel socket = ServerSocketChannel.open();
         try {
             int port = socket.bind(address, BACKLOG).socket().getLocalPort();
-            return new BoundSocket(port, () -> new NioServerSocketChannel(socket), socket::isRegistered, socket);
+            return new BoundSocket<>(port, () -> new NioServerSocketChannel(socket), socket::isRegistered, socket);
         } catch (IOException e) {
             socket.close();
             throw e;

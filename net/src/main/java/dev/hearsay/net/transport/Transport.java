@@ -1,5 +1,6 @@
 package dev.hearsay.net.transport;
 
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -56,10 +57,10 @@ public interface Transport {
      * Binds a UDP socket whose IPv4 packets routers may fragment, if this transport can say so. By default Linux forbids that, to learn
      * the path's MTU from the routers' answers. Where those are filtered, long packets vanish.
      */
-    BoundSocket bindUdp(InetSocketAddress address) throws IOException;
+    BoundSocket<PacketSocket> bindUdp(InetSocketAddress address) throws IOException;
 
     /** Binds a TCP socket that listens. */
-    BoundSocket bindTcp(InetSocketAddress address) throws IOException;
+    BoundSocket<Channel> bindTcp(InetSocketAddress address) throws IOException;
 
     /** Whether a failure to connect, other than a timeout, means that nothing listens there. That is evidence against a member. */
     boolean refused(ConnectException failure);

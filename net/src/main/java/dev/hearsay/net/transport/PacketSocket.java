@@ -1,0 +1,45 @@
+package dev.hearsay.net.transport;
+
+import dev.hearsay.core.Address;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+import java.net.InetSocketAddress;
+
+/** A UDP socket on an event loop. Only that loop calls it. */
+public interface PacketSocket {
+    /** The largest UDP payload there is; a smaller receive buffer would cut datagrams silently. */
+    int MAX_DATAGRAM = 65_535;
+
+    /** Packets read in one batch. With one, a node that falls behind would run its timers again before it sees the answers that wait. */
+    int READ_BATCH = 64;
+
+    /** Hears what happens, on the loop. */
+    interface Listener {
+        /** A packet has arrived. The array is the listener's. */
+        void onPacket(byte[] packet, InetSocketAddress from);
+
+        /** No more packets are read for the moment. */
+        void onBatchEnd();
+
+        /** The kernel has refused a packet. This may be called from inside {@link #flush}. */
+        void onSendFailed(Address to, Throwable cause);
+
+        /** The kernel has reported an error instead of a packet. The socket stays open. */
+        void onReceiveFailed(Throwable cause);
+    }
+
+    /** Begins to read. Call it once, before anything else. */
+    Future<Void> start(EventLoop loop, Listener listener);
+
+    /** Queues a packet. The array must not change afterwards. */
+    void write(byte[] packet, Address to);
+
+    /** Sends what is queued. What the kernel does not take leaves when it has room. */
+    void flush();
+
+    /** Bytes that are queued. */
+    long unsentBytes();
+
+    /** Closes it, and drops what is queued. */
+    Future<Void> close();
+}
