@@ -1,7 +1,9 @@
 package dev.hearsay.net;
 
 import dev.hearsay.api.node.Endpoints;
+import dev.hearsay.api.node.PublishedView;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.Routes;
 import io.netty.util.NetUtil;
@@ -20,34 +22,29 @@ import org.slf4j.LoggerFactory;
  * another one later (DHCP, a laptop that moves).
  *
  * <p>An address stays announced as long as this machine has it, whatever other interfaces come up. Only a node without
- * company takes the one from which it reaches its seed. Interfaces are looked at on the resolvers' threads.
+ * company takes the one from which it reaches its seed. Interfaces are looked at on the resolvers' threads, when there is an {@link AddressDoubt}.
  *
  * <p>A node that listens on one address only cannot follow another. If this machine loses it, the log says so.
  */
 final class AddressWatch {
     private static final Logger log = LoggerFactory.getLogger(AddressWatch.class);
 
-    /**
-     * Between two looks, which cost less than a tenth of a millisecond each. A Serf agent gives a member up 5 s after its
-     * address has gone, at the earliest; then it takes a minute to accept another one.
-     */
-    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
-
-    /** The JDK has no event for a changed address. The looks at least share a wake-up with the node's probes. */
-    private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** Between two questions to the {@link AddressDoubt}: a little less than a period, so that each probe's wake-up asks one. */
+    private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(950);
 
     private final NodeSettings settings;
     private final InetAddress bound;
     private final Executor threads;
     private final NodeDriver driver;
+    private final AddressDoubt doubt;
 
     /** The first address that was joined through, loopback aside. */
     private volatile @Nullable InetAddress seed;
 
     private volatile boolean looking;
 
-    /** On one thread at a time. */
-    private boolean lost;
+    /** Whether the last look has not found the address. */
+    private volatile boolean lost;
 
     /** Makes a watch that does nothing yet. */
     AddressWatch(NodeResources resources, NodeDriver driver) {
@@ -55,12 +52,13 @@ final class AddressWatch {
         this.bound = resources.sockets().local().getAddress();
         this.threads = resources.runtime().resolvers();
         this.driver = driver;
+        this.doubt = new AddressDoubt(settings.config.protocolPeriodNanos(), System.nanoTime());
     }
 
-    /** Looks from time to time until the node stops, unless there is nothing that could change. */
+    /** Watches until the node stops, unless there is nothing that could change. */
     void begin() {
         if (!fixed() || listensOnOne()) {
-            driver.execute(this::lookLater);
+            driver.execute(this::askLater);
         }
     }
 
@@ -104,17 +102,16 @@ final class AddressWatch {
         return Endpoints.toSocket(driver.snapshot().self().address()).getAddress();
     }
 
-    private void lookLater() {
-        driver.scheduleWithSlack(this::onDue, PAUSE_NANOS, SLACK_NANOS);
+    private void askLater() {
+        driver.scheduleWithSlack(this::onDue, PAUSE_NANOS, settings.config.protocolPeriodNanos());
     }
 
-    /** Schedules the next look from the loop, which the resolver's thread would have to wake for that. */
     private void onDue() {
         if (driver.stopped()) {
             return;
         }
-        lookLater();
-        if (!looking) {
+        askLater();
+        if (!looking && inDoubt()) {
             looking = true;
             try {
                 threads.execute(this::look);
@@ -125,13 +122,22 @@ final class AddressWatch {
         }
     }
 
+    private boolean inDoubt() {
+        PublishedView view = driver.snapshot();
+        long pings = view.figures().get(Counter.PINGS_RECEIVED) + view.figures().get(Counter.HEARTBEATS);
+        return doubt.raised(pings, lost || view.live() > 1, System.nanoTime());
+    }
+
     private void look() {
         try {
             InetAddress announced = announced();
             if (listensOnOne()) {
                 lookAtBound();
-            } else if (announced.isLoopbackAddress() || !Interfaces.has(announced)) {
-                choose(announced);
+            } else {
+                lost = announced.isLoopbackAddress() || !Interfaces.has(announced);
+                if (lost) {
+                    choose(announced);
+                }
             }
         } finally {
             looking = false;
@@ -139,8 +145,9 @@ final class AddressWatch {
     }
 
     private void lookAtBound() {
-        if (lost == Interfaces.has(bound)) {
-            lost = !lost;
+        boolean missing = !Interfaces.has(bound);
+        if (lost != missing) {
+            lost = missing;
             String address = NetUtil.toAddressString(bound);
             if (lost) {
                 log.warn(
