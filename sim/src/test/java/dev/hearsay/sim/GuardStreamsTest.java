@@ -66,6 +66,18 @@ class GuardStreamsTest {
     }
 
     @Test
+    void all_hear_of_a_killed_process_right_after_the_last_moment_at_which_it_could_be_back() {
+        Seeds.each(Seeds.MANY, seed -> {
+            Simulation sim = joined(20, seed);
+            Heard heard = Heard.in(sim);
+            sim.crash(7).run(Duration.ofMillis(295)).restart(7).join(7, 0).run(SETTLED);
+            assertEquals(List.of(), heard.about(Event.MemberFailed.class));
+            sim.crash(7).run(Duration.ofMillis(310));
+            assertEquals(19, heard.all(Event.MemberFailed.class).size());
+        });
+    }
+
+    @Test
     void a_machine_that_loses_its_power_is_noticed_by_its_silence_only() {
         Seeds.each(Seeds.MANY, seed -> {
             Simulation sim = joined(20, seed);

@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "38485002a974f581",
+                "b15410ea00122520",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }

@@ -57,6 +57,7 @@ public final class Dissemination implements Rumors {
     private int credit;
 
     private boolean arrived;
+    private @Nullable Message toMail;
     private int longest;
 
     /** Makes an empty queue. */
@@ -72,6 +73,11 @@ public final class Dissemination implements Rumors {
     @Override
     public void spread(Message.News update) {
         putNews(update, false);
+    }
+
+    @Override
+    public void mail(Message.News update) {
+        toMail = update;
     }
 
     @Override
@@ -178,6 +184,13 @@ public final class Dissemination implements Rumors {
     boolean pollArrived() {
         boolean since = arrived;
         arrived = false;
+        return since;
+    }
+
+    /** What was to be mailed since this was last asked, or null. */
+    @Nullable Message pollMail() {
+        Message since = toMail;
+        toMail = null;
         return since;
     }
 

@@ -99,16 +99,25 @@ public final class Forwarding {
      * @return false if no round could be paid for, so that nothing was mailed
      */
     public boolean mail(Message message, long now, Outbox out) {
+        boolean mailed = mailIfPaid(message, now, out);
+        afterInput(now, out);
+        return mailed;
+    }
+
+    private boolean mailIfPaid(Message message, long now, Outbox out) {
         boolean paid = delay > 0 && pay(price, now);
         if (paid) {
             gossip.mail(message, out);
         }
-        afterInput(now, out);
         return paid;
     }
 
     /** After each input: if it brought something new to spread, a round is due soon. */
     public void afterInput(long now, Outbox out) {
+        Message news = dissemination.pollMail();
+        if (news != null) {
+            mailIfPaid(news, now, out);
+        }
         if (!dissemination.pollArrived() || delay == 0) {
             return;
         }

@@ -8,6 +8,9 @@ public interface Rumors {
     /** Spreads news about a member; it replaces older news about the same member. */
     void spread(Message.News news);
 
+    /** Asks that news which has just been {@linkplain #spread spread} also goes straight to many members, if this node can afford that. */
+    void mail(Message.News news);
+
     /** Spreads news that many others are spreading at the same time: only as often as in the smallest cluster. */
     void spreadBriefly(Message.News news);
 

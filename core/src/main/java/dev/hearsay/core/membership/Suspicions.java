@@ -336,7 +336,12 @@ public final class Suspicions {
             suspicion.notBefore(now + config.protocolPeriodNanos() * (health.score() + 1));
             schedule(timer.node(), suspicion, now, out);
         } else {
-            onDead(new Message.Dead(timer.node(), timer.incarnation(), node.name()), now, out);
+            Message.Dead verdict = new Message.Dead(timer.node(), timer.incarnation(), node.name());
+            onDead(verdict, now, out);
+            // Only the few that watched the process know that it is gone. A silent member runs out of time everywhere.
+            if (suspicion.gone(config.goneTimeoutNanos()) && !suspicions.containsKey(timer.node())) {
+                rumors.mail(verdict);
+            }
         }
     }
 
