@@ -72,19 +72,26 @@ final class TimerQueue {
 
     /** Runs what is due, the earliest first. What the actions add waits for the next call, so that packets are read between. */
     void runDue(long now) {
-        List<Pending> due = new ArrayList<>();
-        for (int i = lenient.size() - 1; i >= 0; i--) {
-            if (lenient.get(i).due - now <= 0) {
-                due.add(lenient.remove(i));
+        long before = added;
+        for (Pending next = takeDue(now, before); next != null; next = takeDue(now, before)) {
+            next.action.run();
+        }
+    }
+
+    /** The earliest that is due and was among the first so many added; null if there is none. */
+    private @Nullable Pending takeDue(long now, long before) {
+        Pending first = punctual.peek();
+        int lenientAt = -1;
+        for (int i = 0; i < lenient.size(); i++) {
+            if (first == null || lenient.get(i).compareTo(first) < 0) {
+                first = lenient.get(i);
+                lenientAt = i;
             }
         }
-        while (!punctual.isEmpty() && punctual.element().due - now <= 0) {
-            due.add(takeFirst());
+        if (first == null || first.due - now > 0 || first.order >= before) {
+            return null;
         }
-        due.sort(null);
-        for (Pending each : due) {
-            each.action.run();
-        }
+        return lenientAt < 0 ? takeFirst() : lenient.remove(lenientAt);
     }
 
     private Pending takeFirst() {

@@ -93,6 +93,17 @@ class WakeUpsTest {
         assertEquals(List.of("first", "second"), ran);
     }
 
+    @Test
+    void what_an_action_adds_waits_for_the_next_wake_up() {
+        List<String> ran = new ArrayList<>();
+        timers.add(10, 0, () -> timers.add(20, 0, () -> ran.add("added")));
+        timers.add(20, 0, () -> ran.add("older"));
+        timers.runDue(20);
+        assertEquals(List.of("older"), ran);
+        timers.runDue(20);
+        assertEquals(List.of("older", "added"), ran);
+    }
+
     private void startWithPeer() {
         node.start(now, out);
         node.onMessage(PEER, new Message.Alive("peer", 1, PEER, Bytes.EMPTY, Versions.SERF), Node.ANY_LENGTH, now, out);

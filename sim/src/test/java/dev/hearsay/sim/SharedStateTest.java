@@ -151,6 +151,24 @@ class SharedStateTest {
     }
 
     @Test
+    void mail_that_a_broken_link_loses_comes_from_others_before_an_exchange() {
+        Simulation sim = cluster(20, 1);
+        for (int i = 0; i < 10; i++) {
+            sim.cutLink(i, i + 10);
+        }
+        for (int i = 0; i < 2000; i++) {
+            write(sim, i % 20, put("key" + i, "v"));
+            sim.run(Duration.ofNanos(250_000));
+        }
+        sim.run(Duration.ofMillis(100));
+        for (SimNode node : sim.nodes()) {
+            assertEquals(2000, node.core().state().entries().size(), node.name());
+        }
+        double bytes = count(sim, Counter.STATE_BYTES_SENT) / (2000.0 * 20);
+        assertTrue(bytes < 120, bytes + " bytes for each write and member");
+    }
+
+    @Test
     void every_mode_reaches_everybody_in_spite_of_loss() {
         for (StateConfig.Mode mode : StateConfig.Mode.values()) {
             Simulation sim = Simulation.of(50)

@@ -3,19 +3,36 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Peers;
+import org.jspecify.annotations.Nullable;
 
-/** Reads from the {@link Trailer} in members' metadata what they can do. */
+/** Reads from the {@link Trailer} in members' metadata what they can do. Any thread may use it. */
 public final class AnnouncedPeers implements Peers {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
+    private static final int REMEMBERED = 64;
+
+    private record Decoded(Bytes meta, Trailer trailer) {}
+
+    /** By the hash of the metadata. A node asks for each packet, and most members have the same. A race only costs a second decoding. */
+    private final @Nullable Decoded[] remembered = new Decoded[REMEMBERED];
 
     @Override
     public boolean can(Member member, Ability ability) {
-        return Trailer.decode(member.meta()).capabilities().contains(capability(ability));
+        return trailer(member.meta()).capabilities().contains(capability(ability));
     }
 
     @Override
     public long restartNanos(Bytes meta) {
-        return Trailer.decode(meta).restartSeconds() * NANOS_PER_SECOND;
+        return trailer(meta).restartSeconds() * NANOS_PER_SECOND;
+    }
+
+    private Trailer trailer(Bytes meta) {
+        int place = meta.hashCode() & (REMEMBERED - 1);
+        Decoded decoded = remembered[place];
+        if (decoded == null || !decoded.meta.equals(meta)) {
+            decoded = new Decoded(meta, Trailer.decode(meta));
+            remembered[place] = decoded;
+        }
+        return decoded.trailer;
     }
 
     private static Capability capability(Ability ability) {

@@ -80,11 +80,20 @@ final class Fields {
     /** A text of so many bytes of UTF-8 at most, which may be empty. */
     String text(Field field, int most) throws WireException {
         int length = length(field, most);
-        String name = length == 0 ? "" : Utf8.strict(in.source(), starts[field.ordinal()], length);
-        if (name == null) {
+        return wellFormed(field, length == 0 ? "" : Utf8.strict(in.source(), starts[field.ordinal()], length));
+    }
+
+    /** The same of a text that is often the one before. */
+    String text(Field field, int most, RepeatedText last) throws WireException {
+        int length = length(field, most);
+        return wellFormed(field, length == 0 ? "" : last.decode(in.source(), starts[field.ordinal()], length));
+    }
+
+    private static String wellFormed(Field field, @Nullable String text) throws WireException {
+        if (text == null) {
             throw new WireException(DropReason.MALFORMED, field + " is not UTF-8");
         }
-        return name;
+        return text;
     }
 
     /** The name of somebody: not empty. */

@@ -83,6 +83,9 @@ public final class MemberlistSizes implements Sizes {
             return ACK
                     + sequence(ack.sequence())
                     + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
+        } else if (message instanceof Message.UserEvent event) {
+            // By its class. Before Java 23, threads that test one class against two interfaces fight over a cache line.
+            return 1 + SerfSizes.of(event);
         } else if (message instanceof Message.Compound compound) {
             int total = perCompound();
             for (Message part : compound.parts()) {

@@ -39,45 +39,154 @@ final class MessageCodec {
 
     /** Writes a message that is no compound. */
     static void write(Message message, RawWriter out) {
-        if (message instanceof Message.Ping ping) {
-            ping(ping, out);
-        } else if (message instanceof Message.IndirectPing request) {
-            indirectPing(request, out);
-        } else if (message instanceof Message.Ack ack) {
-            ack(ack, out);
-        } else if (message instanceof Message.Nack nack) {
-            out.octet(Kind.NACK);
-            out.map(1);
-            sequence(nack.sequence(), out);
-        } else if (message instanceof Message.Suspect suspect) {
-            accusation(Kind.SUSPECT, suspect, suspect.accuser(), out);
-        } else if (message instanceof Message.Dead dead) {
-            accusation(Kind.DEAD, dead, dead.accuser(), out);
-        } else if (message instanceof Message.Alive alive) {
-            alive(alive, out);
-        } else if (message instanceof Message.Upper upper) {
-            out.octet(Kind.USER);
-            SerfCodec.write(upper, out);
-        } else {
-            throw new IllegalArgumentException(message.getClass() + " is not a single message");
-        }
+        Form.of(message).write(message, out);
     }
 
     /** Reads a message that is no compound; there is at least one byte. Whether the layer above is Serf, one has to know. */
     Message read(byte[] source, int from, int to, boolean serfAbove) throws WireException {
         in.reset(source, from + 1, to);
-        int kind = source[from] & 0xFF;
-        return switch (kind) {
-            case Kind.PING -> readPing(fields);
-            case Kind.INDIRECT_PING -> readIndirectPing();
-            case Kind.ACK -> readAck();
-            case Kind.NACK -> readNack();
-            case Kind.SUSPECT -> readSuspect();
-            case Kind.DEAD -> readDead();
-            case Kind.ALIVE -> readAlive();
-            case Kind.USER -> readUpper(source, from + 1, to, serfAbove);
-            default -> throw refuse(kind);
+        return Form.of(source[from] & 0xFF).read(this, to, serfAbove);
+    }
+
+    /**
+     * How each kind is written and read. Behind a virtual call the JIT compiles each by itself, when it is hot. It would inline all
+     * branches of a switch, twice for compounds, and spend more time on that than an idle node does on its work.
+     */
+    private enum Form {
+        PING {
+            @Override
+            void write(Message message, RawWriter out) {
+                ping((Message.Ping) message, out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return readPing(codec.fields);
+            }
+        },
+        INDIRECT_PING {
+            @Override
+            void write(Message message, RawWriter out) {
+                indirectPing((Message.IndirectPing) message, out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readIndirectPing();
+            }
+        },
+        ACK {
+            @Override
+            void write(Message message, RawWriter out) {
+                ack((Message.Ack) message, out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readAck();
+            }
+        },
+        NACK {
+            @Override
+            void write(Message message, RawWriter out) {
+                out.octet(Kind.NACK);
+                out.map(1);
+                sequence(((Message.Nack) message).sequence(), out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readNack();
+            }
+        },
+        SUSPECT {
+            @Override
+            void write(Message message, RawWriter out) {
+                Message.Suspect suspect = (Message.Suspect) message;
+                accusation(Kind.SUSPECT, suspect, suspect.accuser(), out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readSuspect();
+            }
+        },
+        DEAD {
+            @Override
+            void write(Message message, RawWriter out) {
+                Message.Dead dead = (Message.Dead) message;
+                accusation(Kind.DEAD, dead, dead.accuser(), out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readDead();
+            }
+        },
+        ALIVE {
+            @Override
+            void write(Message message, RawWriter out) {
+                alive((Message.Alive) message, out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readAlive();
+            }
+        },
+        USER {
+            @Override
+            void write(Message message, RawWriter out) {
+                out.octet(Kind.USER);
+                SerfCodec.write(message instanceof Message.UserEvent event ? event : (Message.Upper) message, out);
+            }
+
+            @Override
+            Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException {
+                return codec.readUpper(codec.in.source(), codec.in.position(), to, serfAbove);
+            }
         };
+
+        abstract void write(Message message, RawWriter out);
+
+        /** Reads from behind the kind, where the codec's reader stands, up to there. */
+        abstract Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException;
+
+        static Form of(Message message) {
+            if (message instanceof Message.Ping) {
+                return PING;
+            } else if (message instanceof Message.IndirectPing) {
+                return INDIRECT_PING;
+            } else if (message instanceof Message.Ack) {
+                return ACK;
+            } else if (message instanceof Message.Nack) {
+                return NACK;
+            } else if (message instanceof Message.Suspect) {
+                return SUSPECT;
+            } else if (message instanceof Message.Dead) {
+                return DEAD;
+            } else if (message instanceof Message.Alive) {
+                return ALIVE;
+            } else if (message instanceof Message.UserEvent || message instanceof Message.Upper) {
+                // Events by their class, as in MemberlistSizes.
+                return USER;
+            }
+            throw new IllegalArgumentException(message.getClass() + " is not a single message");
+        }
+
+        static Form of(int kind) throws WireException {
+            return switch (kind) {
+                case Kind.PING -> PING;
+                case Kind.INDIRECT_PING -> INDIRECT_PING;
+                case Kind.ACK -> ACK;
+                case Kind.NACK -> NACK;
+                case Kind.SUSPECT -> SUSPECT;
+                case Kind.DEAD -> DEAD;
+                case Kind.ALIVE -> ALIVE;
+                case Kind.USER -> USER;
+                default -> throw refuse(kind);
+            };
+        }
     }
 
     /** The ack counts, even if the coordinate in it is none. */

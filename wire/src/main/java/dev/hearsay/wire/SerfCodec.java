@@ -42,6 +42,7 @@ final class SerfCodec {
     private final RawReader in;
     private final Fields fields;
     private final Fields inner;
+    private final RepeatedText eventName = new RepeatedText();
 
     SerfCodec(RawReader in, Fields fields) {
         this.in = in;
@@ -119,7 +120,7 @@ final class SerfCodec {
         fields.read(EVENT_FIELDS);
         return new Message.UserEvent(
                 time(),
-                fields.text(Field.NAME, Limits.SERF_NAME_BYTES),
+                fields.text(Field.NAME, Limits.SERF_NAME_BYTES, eventName),
                 fields.bytes(Field.PAYLOAD, Limits.SERF_PAYLOAD_BYTES),
                 fields.flag(Field.COALESCE));
     }

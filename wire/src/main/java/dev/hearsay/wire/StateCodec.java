@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Hashes;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import java.util.ArrayList;
@@ -108,10 +109,11 @@ final class StateCodec {
         out.fixed(settled.wallMillis(), WALL);
     }
 
-    private static void hashes(List<Long> hashes, RawWriter out) {
+    private static void hashes(List<Long> list, RawWriter out) {
+        Hashes hashes = Hashes.of(list);
         out.varint(hashes.size());
-        for (long hash : hashes) {
-            out.fixed(hash, Long.BYTES);
+        for (int i = 0; i < hashes.size(); i++) {
+            out.fixed(hashes.at(i), Long.BYTES);
         }
     }
 
@@ -283,12 +285,11 @@ final class StateCodec {
     }
 
     private static List<Long> hashes(StateReader in) throws WireException {
-        int count = in.count(Long.BYTES);
-        List<Long> hashes = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            hashes.add(in.u64());
+        long[] hashes = new long[in.count(Long.BYTES)];
+        for (int i = 0; i < hashes.length; i++) {
+            hashes[i] = in.u64();
         }
-        return hashes;
+        return new Hashes(hashes);
     }
 
     private static List<StateFrame.Cell> cells(StateReader in) throws WireException {
@@ -319,8 +320,7 @@ final class StateCodec {
 
     private static EntryId id(StateReader in) throws WireException {
         int kind = in.octet();
-        // The entries of a collection share its name: less to keep, and quicker to compare.
-        String collection = in.text(EntryId.MAX_COLLECTION_BYTES).intern();
+        String collection = in.text(EntryId.MAX_COLLECTION_BYTES);
         return new EntryId(kind, collection, in.bytes(EntryId.MAX_KEY_BYTES), 0);
     }
 

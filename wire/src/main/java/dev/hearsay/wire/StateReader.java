@@ -10,6 +10,7 @@ final class StateReader {
 
     private final byte[] source;
     private final int to;
+    private final RepeatedText names = new RepeatedText();
     private int at;
 
     StateReader(byte[] source, int from, int to) {
@@ -83,7 +84,7 @@ final class StateReader {
     /** A name: not empty, without a zero. */
     String text(int mostBytes) throws WireException {
         int length = length(mostBytes);
-        String text = Utf8.strict(source, at, length);
+        String text = names.decode(source, at, length);
         at += length;
         if (text == null || text.isEmpty() || text.indexOf('\0') >= 0) {
             throw new WireException(

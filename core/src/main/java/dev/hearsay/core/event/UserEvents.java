@@ -7,15 +7,12 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.LamportClock;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
-import dev.hearsay.core.Prng;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Sizes;
 import dev.hearsay.core.membership.Rumors;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,19 +28,10 @@ public final class UserEvents {
     public static final int BUFFER = 512;
 
     /**
-     * Most characters of names and bytes of payloads that are remembered, with {@value #EVENT_COST} more for each event. Beyond that the
+     * Most characters of names and bytes of payloads that are remembered, with {@value Bucket#EVENT_COST} more for each event. Beyond that the
      * oldest times are forgotten, and what they held counts as too old.
      */
     public static final int MAX_BYTES = 1 << 20;
-
-    private static final int EVENT_COST = 32;
-
-    /** The events of one time, with their totals, so that forgetting them needs no look at each. */
-    private static final class Bucket {
-        final Set<Message.UserEvent> events = new LinkedHashSet<>();
-        long sum;
-        long bytes;
-    }
 
     private final LamportClock clock;
     private final SerfConfig config;
@@ -139,7 +127,7 @@ public final class UserEvents {
         for (long time = first; time < clock.time(); time++) {
             Bucket bucket = find(time);
             if (bucket != null) {
-                all.addAll(bucket.events);
+                all.addAll(bucket.events());
             }
         }
         return List.copyOf(all);
@@ -157,19 +145,15 @@ public final class UserEvents {
             counters.count(Counter.USER_EVENTS_STALE);
             return;
         }
-        // Whether to coalesce is not told in push/pulls: it makes no other event of it.
-        Message.UserEvent plain =
-                event.coalesce() ? new Message.UserEvent(event.time(), event.name(), event.payload(), false) : event;
         Bucket bucket = at(event.time());
-        if (!bucket.events.add(plain)) {
+        long sumBefore = bucket.sum();
+        long bytesBefore = bucket.bytes();
+        if (!bucket.add(event)) {
             counters.count(Counter.USER_EVENTS_REPEATED);
             return;
         }
-        long hash = hash(event);
-        bucket.sum += hash;
-        bucket.bytes += cost(event);
-        sum += hash;
-        bytes += cost(event);
+        sum += bucket.sum() - sumBefore;
+        bytes += bucket.bytes() - bytesBefore;
         counters.count(Counter.USER_EVENTS);
         if (event.time() >= clock.newsFrom()) {
             out.emit(new Event.UserEvent(event.time(), event.name(), event.payload(), event.coalesce()));
@@ -214,20 +198,10 @@ public final class UserEvents {
     private void forgetFirst() {
         Bucket bucket = find(first);
         if (bucket != null) {
-            sum -= bucket.sum;
-            bytes -= bucket.bytes;
+            sum -= bucket.sum();
+            bytes -= bucket.bytes();
             remembered.set(slot(first), null);
         }
         first++;
-    }
-
-    private static int cost(Message.UserEvent event) {
-        return EVENT_COST + event.name().length() + event.payload().length();
-    }
-
-    private static long hash(Message.UserEvent event) {
-        return Prng.mix(Prng.mix(event.time())
-                ^ (long) event.name().hashCode() << 32
-                ^ event.payload().hashCode());
     }
 }

@@ -24,6 +24,10 @@ final class HashIndex {
         this.seed = seed;
     }
 
+    int size() {
+        return size;
+    }
+
     @Nullable Entry find(long hash) {
         return entries[slot(hash)];
     }

@@ -28,6 +28,9 @@ final class HotQueue {
         /** Whether this node has written it. */
         final boolean own;
 
+        /** Whether this node has sent it to all members. */
+        boolean mailed;
+
         private int rounds;
         private int bytes;
 

@@ -24,12 +24,13 @@ final class PacketFiller {
     /** One packet, and what it tells of. */
     static final class Packet {
         private final List<StateFrame.Pushed> entries = new ArrayList<>();
-        private final List<Long> announced = new ArrayList<>();
-        private final List<Long> large = new ArrayList<>();
+        private final Hashes announced = new Hashes();
+        private final Hashes large = new Hashes();
         private final List<HotEntry> told = new ArrayList<>();
 
+        /** What it says. Ask only when the filling is over. */
         StateFrame.News news() {
-            return new StateFrame.News(List.copyOf(entries), List.copyOf(announced), List.copyOf(large));
+            return new StateFrame.News(List.copyOf(entries), announced, large);
         }
 
         List<HotEntry> told() {
@@ -55,7 +56,7 @@ final class PacketFiller {
 
     void announce(Entry entry, int bytes, @Nullable HotEntry told) {
         Packet packet = packet(Sending.HASH, told);
-        (bytes > most ? packet.large : packet.announced).add(entry.hash());
+        (bytes > most ? packet.large : packet.announced).append(entry.hash());
     }
 
     private Packet packet(int bytes, @Nullable HotEntry told) {

@@ -11,6 +11,7 @@ import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Peers.Ability;
 import dev.hearsay.core.membership.Sampling;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,24 @@ final class Partners {
 
     /** Up to so many live ones at random; nobody who has said that it stops. */
     List<Member> pick(int count) {
-        return Sampling.pickLive(
-                table, count, random, member -> takesPart(member) && peers.restartNanos(member.meta()) == 0);
+        return Sampling.pickLive(table, count, random, this::stays);
+    }
+
+    /** Up to so many of those, who follow this node in the circle of names. It looks at all, so it is for small pools. */
+    List<Member> successors(int count) {
+        List<Member> all = new ArrayList<>();
+        for (int i = 0; i < table.live(); i++) {
+            if (stays(table.at(i))) {
+                all.add(table.at(i));
+            }
+        }
+        all.sort(Comparator.comparing((Member member) -> member.name().compareTo(self) < 0)
+                .thenComparing(Member::name));
+        return all.subList(0, Math.min(count, all.size()));
+    }
+
+    private boolean stays(Member member) {
+        return takesPart(member) && peers.restartNanos(member.meta()) == 0;
     }
 
     /** How many live ones there are, of which no more than so many are counted. */

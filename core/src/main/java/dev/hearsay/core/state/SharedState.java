@@ -249,8 +249,8 @@ public final class SharedState {
         for (StateFrame.Pushed pushed : news.entries()) {
             receive(from, pushed.entry(), pushed.hops(), now, out);
         }
-        spreading.onAnnounced(from, news.announced(), false, now, out);
-        spreading.onAnnounced(from, news.large(), true, now, out);
+        spreading.onAnnounced(from, Hashes.of(news.announced()), false, now, out);
+        spreading.onAnnounced(from, Hashes.of(news.large()), true, now, out);
     }
 
     private List<Entry> found(List<Long> hashes, Outbox out) {

@@ -33,9 +33,7 @@ public final class Sketch {
     private void toggle(long hash, int sign, @Nullable Deque<Integer> changed) {
         int check = check(hash);
         long state = hash;
-        double at = 0;
-        while (at < sums.length) {
-            int cell = (int) at;
+        for (int cell = 0; cell < sums.length; cell = next(cell, state)) {
             sums[cell] ^= hash;
             checks[cell] ^= check;
             counts[cell] += sign;
@@ -43,7 +41,6 @@ public final class Sketch {
                 changed.push(cell);
             }
             state = Prng.mix(state + 0x9E3779B97F4A7C15L);
-            at = next(cell, state);
         }
     }
 
@@ -61,9 +58,10 @@ public final class Sketch {
      * The cell behind this one that a hash falls into: random bits turned into a step, so that cell j is hit with probability 2 / (j + 2). The
      * probability to get past g cells is (i + 1)(i + 2) / ((i + g + 1)(i + g + 2)), nearly a square, whose root is exact everywhere.
      */
-    private static double next(int cell, long random) {
+    private int next(int cell, long random) {
         double uniform = ((random >>> 11) + 1) * 0x1.0p-53;
-        return cell + Math.max(1, Math.ceil((cell + 1.5) * (1 / Math.sqrt(uniform) - 1)));
+        double step = Math.ceil((cell + 1.5) * (1 / Math.sqrt(uniform) - 1));
+        return step < sums.length ? cell + Math.max(1, (int) step) : sums.length;
     }
 
     private static int check(long hash) {

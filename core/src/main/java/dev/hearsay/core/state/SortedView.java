@@ -8,36 +8,44 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A sorted set of keys and an unsorted map of their values, read as one sorted map. It follows their changes. */
-final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K, V> {
-    private final NavigableSet<K> keys;
-    private final Map<K, V> values;
+/**
+ * A read-only sorted map whose values are kept outside its tree, so that replacing one costs no walk through the tree. It follows the
+ * changes of both.
+ *
+ * @param <P> the place of a value
+ */
+public final class SortedView<K, P, V> extends AbstractMap<K, V> implements NavigableMap<K, V> {
+    private final NavigableMap<K, P> places;
+    private final Function<P, V> values;
 
-    SortedView(NavigableSet<K> keys, Map<K, V> values) {
-        this.keys = keys;
+    /** Reads each key's value from its place. */
+    public SortedView(NavigableMap<K, P> places, Function<P, V> values) {
+        this.places = places;
         this.values = values;
     }
 
     @Override
     public int size() {
-        return keys.size();
+        return places.size();
     }
 
     @Override
     public boolean isEmpty() {
-        return keys.isEmpty();
+        return places.isEmpty();
     }
 
     @Override
     public boolean containsKey(Object key) {
-        return keys.contains(key);
+        return places.containsKey(key);
     }
 
     @Override
     public @Nullable V get(Object key) {
-        return keys.contains(key) ? values.get(key) : null;
+        P place = places.get(key);
+        return place == null ? null : values.apply(place);
     }
 
     @Override
@@ -45,12 +53,12 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
         return new AbstractSet<>() {
             @Override
             public int size() {
-                return keys.size();
+                return places.size();
             }
 
             @Override
             public Iterator<Map.Entry<K, V>> iterator() {
-                Iterator<K> each = keys.iterator();
+                Iterator<Map.Entry<K, P>> each = places.entrySet().iterator();
                 return new Iterator<>() {
                     @Override
                     public boolean hasNext() {
@@ -68,57 +76,57 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
 
     @Override
     public @Nullable Comparator<? super K> comparator() {
-        return keys.comparator();
+        return places.comparator();
     }
 
     @Override
     public @Nullable K lowerKey(K key) {
-        return keys.lower(key);
+        return places.lowerKey(key);
     }
 
     @Override
     public Map.@Nullable Entry<K, V> lowerEntry(K key) {
-        return entryOrNull(keys.lower(key));
+        return entryOrNull(places.lowerEntry(key));
     }
 
     @Override
     public @Nullable K floorKey(K key) {
-        return keys.floor(key);
+        return places.floorKey(key);
     }
 
     @Override
     public Map.@Nullable Entry<K, V> floorEntry(K key) {
-        return entryOrNull(keys.floor(key));
+        return entryOrNull(places.floorEntry(key));
     }
 
     @Override
     public @Nullable K ceilingKey(K key) {
-        return keys.ceiling(key);
+        return places.ceilingKey(key);
     }
 
     @Override
     public Map.@Nullable Entry<K, V> ceilingEntry(K key) {
-        return entryOrNull(keys.ceiling(key));
+        return entryOrNull(places.ceilingEntry(key));
     }
 
     @Override
     public @Nullable K higherKey(K key) {
-        return keys.higher(key);
+        return places.higherKey(key);
     }
 
     @Override
     public Map.@Nullable Entry<K, V> higherEntry(K key) {
-        return entryOrNull(keys.higher(key));
+        return entryOrNull(places.higherEntry(key));
     }
 
     @Override
     public K firstKey() {
-        return keys.first();
+        return places.firstKey();
     }
 
     @Override
     public Map.@Nullable Entry<K, V> firstEntry() {
-        return isEmpty() ? null : entry(keys.first());
+        return entryOrNull(places.firstEntry());
     }
 
     @Override
@@ -128,12 +136,12 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
 
     @Override
     public K lastKey() {
-        return keys.last();
+        return places.lastKey();
     }
 
     @Override
     public Map.@Nullable Entry<K, V> lastEntry() {
-        return isEmpty() ? null : entry(keys.last());
+        return entryOrNull(places.lastEntry());
     }
 
     @Override
@@ -143,22 +151,22 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
 
     @Override
     public NavigableSet<K> navigableKeySet() {
-        return keys;
+        return places.navigableKeySet();
     }
 
     @Override
     public NavigableSet<K> descendingKeySet() {
-        return keys.descendingSet();
+        return places.descendingKeySet();
     }
 
     @Override
     public NavigableMap<K, V> descendingMap() {
-        return new SortedView<>(keys.descendingSet(), values);
+        return new SortedView<>(places.descendingMap(), values);
     }
 
     @Override
     public NavigableMap<K, V> subMap(K from, boolean withFrom, K to, boolean withTo) {
-        return new SortedView<>(keys.subSet(from, withFrom, to, withTo), values);
+        return new SortedView<>(places.subMap(from, withFrom, to, withTo), values);
     }
 
     @Override
@@ -168,7 +176,7 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
 
     @Override
     public NavigableMap<K, V> headMap(K to, boolean inclusive) {
-        return new SortedView<>(keys.headSet(to, inclusive), values);
+        return new SortedView<>(places.headMap(to, inclusive), values);
     }
 
     @Override
@@ -178,7 +186,7 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
 
     @Override
     public NavigableMap<K, V> tailMap(K from, boolean inclusive) {
-        return new SortedView<>(keys.tailSet(from, inclusive), values);
+        return new SortedView<>(places.tailMap(from, inclusive), values);
     }
 
     @Override
@@ -186,11 +194,11 @@ final class SortedView<K, V> extends AbstractMap<K, V> implements NavigableMap<K
         return tailMap(from, true);
     }
 
-    private Map.Entry<K, V> entry(K key) {
-        return new SimpleImmutableEntry<>(key, values.get(key));
+    private Map.Entry<K, V> entry(Map.Entry<K, P> place) {
+        return new SimpleImmutableEntry<>(place.getKey(), values.apply(place.getValue()));
     }
 
-    private Map.@Nullable Entry<K, V> entryOrNull(@Nullable K key) {
-        return key == null ? null : entry(key);
+    private Map.@Nullable Entry<K, V> entryOrNull(Map.@Nullable Entry<K, P> place) {
+        return place == null ? null : entry(place);
     }
 }

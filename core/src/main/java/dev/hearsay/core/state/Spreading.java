@@ -27,7 +27,7 @@ final class Spreading {
     /** The share of the members that may have an entry when it is no longer pushed: above, most copies are not needed. */
     private static final double YOUNG_SHARE = 0.1;
 
-    /** A pool is busy while so many entries are told of at once. */
+    /** A pool is busy while so many entries come in the time for which one is told of. */
     private static final int BUSY_ENTRIES = 64;
 
     /** More would spend the writer's budget on copies that others can pass on. */
@@ -49,6 +49,9 @@ final class Spreading {
     private boolean waiting;
     private boolean hadRound;
     private long lastRound;
+
+    /** About how many entries have come within the last {@link StateConfig#rounds} rounds. */
+    private int recent;
 
     /** @param firstDelay how long to gather before the first round, in nanoseconds */
     Spreading(StateContext context, Partners partners, Sending sending, RequestedEntries requested, long firstDelay) {
@@ -99,6 +102,7 @@ final class Spreading {
         if (hops == StateFrame.Pushed.OLD || !spreads()) {
             return;
         }
+        recent = hot.size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
         if (hot.add(new HotEntry(entry, hops, hops == 0 && entry.writer() == replica))) {
             counters.count(Counter.STATE_HOT_DROPPED);
         }
@@ -156,24 +160,34 @@ final class Spreading {
             hot.removeIf(each -> true);
             return;
         }
-        PacketFiller filler = sending.filler();
-        int young = switchHops();
         List<HotEntry> news = hot.inTurn();
-        if (news.size() >= BUSY_ENTRIES && mails()) {
-            mail(news, now, out);
-        }
+        boolean mailed = recent >= BUSY_ENTRIES && mails() && mail(news, now, out);
+        recent -= recent / config.rounds();
+        PacketFiller filler = sending.filler();
+        PacketFiller receipts = sending.filler();
+        int young = switchHops();
         for (HotEntry each : news) {
-            if (pushes(each, young)) {
+            if (cameByMail(each)) {
+                receipts.announce(each.entry, each.bytes(sending), each);
+            } else if (pushes(each, young)) {
                 filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
-            } else {
+            } else if (!(mailed && each.mailed)) {
                 filler.announce(each.entry, each.bytes(sending), each);
             }
-            if (filler.packets().size() > MOST_PACKETS) {
+            if (filler.packets().size() + receipts.packets().size() > MOST_PACKETS) {
                 break;
             }
         }
         send(filler, members, now, out);
-        hot.removeIf(each -> each.rounds() >= config.rounds());
+        if (!receipts.packets().isEmpty()) {
+            // One round to random members would miss one in seventy. This way each member has its own few informants.
+            send(receipts, partners.successors(config.fanout()), now, out);
+        }
+        hot.removeIf(each -> each.rounds() >= (cameByMail(each) ? 1 : config.rounds()));
+    }
+
+    private boolean cameByMail(HotEntry each) {
+        return each.hops == StateFrame.Pushed.MAILED && mails();
     }
 
     private boolean mails() {
@@ -182,23 +196,34 @@ final class Spreading {
 
     /**
      * Sends this node's new writes to all members, if they fit a few packets (direct mail: Demers et al. 1987). In a small, busy pool that is
-     * cheaper than having each member ask for each. Announcements follow as usual, and repair what is lost.
+     * cheaper than having each member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce
+     * them once, to their successors, for members that this node does not reach.
+     *
+     * @return false if they do not fit
      */
-    private void mail(List<HotEntry> news, long now, Outbox out) {
+    private boolean mail(List<HotEntry> news, long now, Outbox out) {
         PacketFiller filler = sending.filler();
         int room = sending.room();
         for (HotEntry each : news) {
             // A large entry would only be announced, and all would fetch it from here.
             if (each.own && each.rounds() == 0 && each.bytes(sending) <= room) {
-                filler.push(each.entry, 1, each.bytes(sending), each);
+                filler.push(each.entry, StateFrame.Pushed.MAILED, each.bytes(sending), each);
             }
             if (filler.packets().size() > MAIL_PACKETS) {
-                return;
+                return false;
             }
         }
-        if (!filler.packets().isEmpty()) {
-            send(filler, partners.pick(Gossip.MAIL), now, out);
+        if (filler.packets().isEmpty()) {
+            return false;
         }
+        for (HotEntry each : news) {
+            if (each.mailed && each.rounds() > 0) {
+                filler.announce(each.entry, each.bytes(sending), each);
+            }
+        }
+        filler.packets().forEach(packet -> packet.told().forEach(each -> each.mailed = true));
+        send(filler, partners.pick(Gossip.MAIL), now, out);
+        return true;
     }
 
     private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {
@@ -216,9 +241,10 @@ final class Spreading {
     }
 
     /** Somebody has entries, by their hashes: those that are new here are asked for. */
-    void onAnnounced(Address from, List<Long> hashes, boolean large, long now, Outbox out) {
+    void onAnnounced(Address from, Hashes hashes, boolean large, long now, Outbox out) {
         List<Long> missing = new ArrayList<>();
-        for (long hash : hashes) {
+        for (int i = 0; i < hashes.size(); i++) {
+            long hash = hashes.at(i);
             if (!table.contains(hash) && requested.add(hash, from, large, now)) {
                 missing.add(hash);
             }

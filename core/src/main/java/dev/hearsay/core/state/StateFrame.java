@@ -13,6 +13,9 @@ public sealed interface StateFrame {
     record Pushed(Entry entry, int hops) {
         /** Hops of an entry that is not to be pushed or announced by whoever gets it: it is old. Also the most there can be. */
         public static final int OLD = 255;
+
+        /** Hops of an entry that its writer has sent to all members: whoever gets it announces it once. */
+        public static final int MAILED = 253;
     }
 
     /**

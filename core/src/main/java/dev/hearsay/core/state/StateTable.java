@@ -4,15 +4,15 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.PriorityQueue;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that a node keeps, of each id the greatest it has heard of; with a sum over all hashes and a {@link Sketch}, kept up with each
- * change, so that comparing with another node costs the same for any number of entries.
+ * The entries that a node keeps, of each id the greatest it has heard of; with a sum over all hashes and a {@link Sketch} that follow its
+ * changes, so that comparing with another node costs the same for any number of entries.
  */
 final class StateTable {
     /** Cells that are kept up from the start; more are made when they are asked for. A packet holds about as many. */
@@ -24,9 +24,10 @@ final class StateTable {
     private final Map<EntryId, Entry> byId = new HashMap<>();
 
     /** Apart from the entries, so that a new version of one costs no walk through a tree. */
-    private final NavigableSet<EntryId> ids = new TreeSet<>();
+    private final NavigableMap<EntryId, EntryId> ids = new TreeMap<>();
 
-    private final NavigableMap<EntryId, Entry> entries = new SortedView<>(ids, byId);
+    private final NavigableMap<EntryId, Entry> entries =
+            new SortedView<>(ids, id -> Objects.requireNonNull(byId.get(id)));
 
     private final HashIndex byHash;
 
@@ -34,7 +35,7 @@ final class StateTable {
     private final PriorityQueue<Entry> ending =
             new PriorityQueue<>(Comparator.comparingLong(Entry::over).thenComparing(Entry::id));
 
-    private Sketch sketch = new Sketch(KEPT_CELLS);
+    private final LazySketch sketch;
     private long sum;
     private long bytes;
     private int live;
@@ -42,6 +43,7 @@ final class StateTable {
     /** @param seed see {@link HashIndex} */
     StateTable(long seed) {
         byHash = new HashIndex(seed);
+        sketch = new LazySketch(byHash, KEPT_CELLS);
     }
 
     @Nullable Entry find(EntryId id) {
@@ -67,10 +69,10 @@ final class StateTable {
         if (before != null) {
             forget(before);
         } else {
-            ids.add(entry.id());
+            ids.put(entry.id(), entry.id());
         }
         byHash.put(entry);
-        sketch.add(entry.hash());
+        sketch.onAdded(entry.hash());
         sum += entry.hash();
         bytes += entry.bytes();
         live += entry.deleted() ? 0 : 1;
@@ -90,7 +92,7 @@ final class StateTable {
 
     private void forget(Entry entry) {
         byHash.remove(entry.hash());
-        sketch.remove(entry.hash());
+        sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();
         live -= entry.deleted() ? 0 : 1;
@@ -114,13 +116,9 @@ final class StateTable {
         }
     }
 
-    /** At least so many cells. They are kept up from then on: while writes keep coming, every exchange needs about as many. */
+    /** At least so many cells. */
     Sketch sketch(int cells) {
-        if (cells > sketch.size()) {
-            sketch = new Sketch(cells);
-            byHash.forEachHash(sketch::add);
-        }
-        return sketch;
+        return sketch.get(cells);
     }
 
     long sum() {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -16,9 +15,11 @@ class SortedViewTest {
     void it_and_its_ranges_read_like_a_tree_map(@ForAll Map<Byte, Integer> values, @ForAll byte a, @ForAll byte b) {
         byte from = (byte) Math.min(a, b);
         byte to = (byte) Math.max(a, b);
+        NavigableMap<Byte, Integer> places = new TreeMap<>(values);
+        places.replaceAll((key, value) -> value - 1);
         assertEquals(
                 readings(new TreeMap<>(values), from, to),
-                readings(new SortedView<>(new TreeSet<>(values.keySet()), values), from, to));
+                readings(new SortedView<>(places, place -> place + 1), from, to));
     }
 
     private static List<List<Object>> readings(NavigableMap<Byte, Integer> all, byte from, byte to) {

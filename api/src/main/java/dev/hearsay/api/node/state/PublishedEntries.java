@@ -1,40 +1,75 @@
 package dev.hearsay.api.node.state;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.SortedView;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.NavigableMap;
 import org.pcollections.TreePMap;
 
 /**
- * The node's entries once more, as an immutable map that any thread may read: each version shares all but a path of the tree with the one
- * before, so that a snapshot costs nothing and a change costs as much as the depth of the tree.
+ * The node's entries once more, as an immutable map that any thread may read. Each version shares nearly all of its memory with the one
+ * before, so a snapshot costs nothing. A sorted tree gives each id a slot in an array. Most changes replace an entry, and touch only the
+ * array.
  */
 public final class PublishedEntries {
-    /** On the loop: with the changes of this turn. */
-    private TreePMap<EntryId, Entry> entries = TreePMap.empty();
+    /** On the loop, like the next three: with the changes of this turn. */
+    private TreePMap<EntryId, Integer> sorted = TreePMap.empty();
+
+    private PersistentArray<Entry> entries = new PersistentArray<>();
+
+    /** The same as {@link #sorted}, and quicker to search. */
+    private final Map<EntryId, Integer> slots = new HashMap<>();
+
+    private final Deque<Integer> free = new ArrayDeque<>();
 
     /** What others see. */
-    private volatile TreePMap<EntryId, Entry> published = entries;
+    private volatile NavigableMap<EntryId, Entry> published = current();
 
     /** On the loop: something has changed. */
     public void apply(Event.StateChanged change) {
         Entry after = change.after();
         if (after != null) {
-            entries = entries.plus(after.id(), after);
+            entries = entries.with(slot(after.id()), after);
         } else if (change.before() != null) {
-            entries = entries.minus(change.before().id());
+            remove(change.before().id());
+        }
+    }
+
+    private Integer slot(EntryId id) {
+        Integer slot = slots.get(id);
+        if (slot == null) {
+            slot = free.isEmpty() ? Integer.valueOf(slots.size()) : free.pop();
+            slots.put(id, slot);
+            sorted = sorted.plus(id, slot);
+        }
+        return slot;
+    }
+
+    private void remove(EntryId id) {
+        Integer slot = slots.remove(id);
+        if (slot != null) {
+            sorted = sorted.minus(id);
+            entries = entries.with(slot, null);
+            free.push(slot);
         }
     }
 
     /** On the loop: all entries, this turn's changes included. */
     public NavigableMap<EntryId, Entry> current() {
-        return entries;
+        PersistentArray<Entry> version = entries;
+        return new SortedView<>(sorted, slot -> requireNonNull(version.get(slot)));
     }
 
     /** On the loop: lets others see what has changed. */
     public void publish() {
-        published = entries;
+        published = current();
     }
 
     /** All entries, as of the end of the last turn. */

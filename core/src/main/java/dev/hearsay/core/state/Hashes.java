@@ -1,0 +1,59 @@
+package dev.hearsay.core.state;
+
+import java.util.AbstractList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.RandomAccess;
+
+/** A list of hashes without an object for each. Through {@link List} it is read-only. */
+public final class Hashes extends AbstractList<Long> implements RandomAccess {
+    private static final long[] NONE = {};
+    private static final int FIRST_ROOM = 8;
+
+    private long[] hashes;
+    private int size;
+
+    /** An empty list. */
+    Hashes() {
+        hashes = NONE;
+    }
+
+    /** Takes the array over without a copy. */
+    public Hashes(long[] hashes) {
+        this.hashes = hashes;
+        this.size = hashes.length;
+    }
+
+    /** The list itself if it is one of these, else a copy. */
+    public static Hashes of(List<Long> list) {
+        if (list instanceof Hashes same) {
+            return same;
+        }
+        Hashes copy = new Hashes();
+        list.forEach(copy::append);
+        return copy;
+    }
+
+    void append(long hash) {
+        if (size == hashes.length) {
+            hashes = Arrays.copyOf(hashes, Math.max(FIRST_ROOM, 2 * size));
+        }
+        hashes[size++] = hash;
+    }
+
+    /** As {@link #get}, without a box. */
+    public long at(int index) {
+        return hashes[Objects.checkIndex(index, size)];
+    }
+
+    @Override
+    public Long get(int index) {
+        return at(index);
+    }
+
+    @Override
+    public int size() {
+        return size;
+    }
+}

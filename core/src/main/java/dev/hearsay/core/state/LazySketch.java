@@ -1,0 +1,77 @@
+package dev.hearsay.core.state;
+
+/**
+ * The {@link Sketch} of a table, brought up to date when an exchange needs it. Changes cost less in a batch, while the cells are in the
+ * processor's cache. If there were more changes than there are entries, it costs less to begin anew.
+ */
+final class LazySketch {
+    /** Changes that may wait. Catching up with them keeps the node busy for about a millisecond. */
+    static final int MOST_WAITING = 1 << 14;
+
+    private final HashIndex entries;
+    private Sketch sketch;
+    private Hashes added = new Hashes();
+    private Hashes removed = new Hashes();
+
+    /** Whether changes have gone unrecorded. */
+    private boolean outdated;
+
+    /** @param entries empty as yet; its owner reports each change after making it */
+    LazySketch(HashIndex entries, int cells) {
+        this.entries = entries;
+        this.sketch = new Sketch(cells);
+    }
+
+    void onAdded(long hash) {
+        note(added, hash);
+    }
+
+    void onRemoved(long hash) {
+        note(removed, hash);
+    }
+
+    /** At least so many cells. They are kept from then on: while writes keep coming, every exchange needs about as many. */
+    Sketch get(int cells) {
+        if (outdated || cells > sketch.size()) {
+            sketch = new Sketch(Math.max(cells, sketch.size()));
+            entries.forEachHash(sketch::add);
+            outdated = false;
+            forgetChanges();
+        } else if (waiting() > 0) {
+            catchUp();
+        }
+        return sketch;
+    }
+
+    private void note(Hashes changes, long hash) {
+        if (outdated) {
+            return;
+        }
+        changes.append(hash);
+        if (waiting() > entries.size()) {
+            outdated = true;
+            forgetChanges();
+        } else if (waiting() == MOST_WAITING) {
+            catchUp();
+        }
+    }
+
+    private void catchUp() {
+        for (int i = 0; i < added.size(); i++) {
+            sketch.add(added.at(i));
+        }
+        for (int i = 0; i < removed.size(); i++) {
+            sketch.remove(removed.at(i));
+        }
+        forgetChanges();
+    }
+
+    private int waiting() {
+        return added.size() + removed.size();
+    }
+
+    private void forgetChanges() {
+        added = new Hashes();
+        removed = new Hashes();
+    }
+}
