@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import dev.hearsay.api.node.BatchingExecutor;
+import dev.hearsay.core.dissemination.TokenBucket;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.ThreadFactory;
@@ -27,6 +28,11 @@ final class CallbackThreads extends ThreadPoolExecutor {
 
     /** The pause between the wake-ups of such a loop. One for each callback would put it further behind. */
     private static final long BEHIND_WAKE_NANOS = 500_000;
+
+    /** Wake-ups a second that a loop spends on news at once. Beyond that, news waits for {@link #NEWS_NANOS} and shares one. */
+    static final int NEWS_WAKES = 200;
+
+    private static final long NEWS_NANOS = 2_000_000;
 
     /** With more tasks between two looks, the next is so near that the watching thread stays. */
     private static final int BUSY_TASKS = 8;
@@ -73,6 +79,11 @@ final class CallbackThreads extends ThreadPoolExecutor {
         /** Whether a wake-up is among the loop's tasks. */
         private boolean due;
 
+        private final TokenBucket newsWakes = new TokenBucket(NEWS_WAKES);
+
+        /** Whether a wake-up for news is scheduled. */
+        private boolean gathering;
+
         private int repliesDue;
         private long wokenAt = System.nanoTime() - BEHIND_WAKE_NANOS;
 
@@ -88,6 +99,28 @@ final class CallbackThreads extends ThreadPoolExecutor {
         @Override
         public void executeForReply(Runnable task) {
             submit(task, 1);
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, the watching thread wakes one.
+        public void executeForNews(Runnable task) {
+            if (!loop.inEventLoop() || loop.isShuttingDown() || due) {
+                execute(task);
+            } else if (gathering) {
+                enqueue(task);
+            } else if (newsWakes.open(System.nanoTime())) {
+                newsWakes.spend(1);
+                execute(task);
+            } else {
+                gathering = true;
+                enqueue(task);
+                loop.schedule(this::endGathering, NEWS_NANOS, TimeUnit.NANOSECONDS);
+            }
+        }
+
+        private void endGathering() {
+            gathering = false;
+            wake();
         }
 
         @Override

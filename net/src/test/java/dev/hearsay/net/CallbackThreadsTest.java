@@ -2,6 +2,7 @@ package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.node.BatchingExecutor;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -31,6 +32,21 @@ class CallbackThreadsTest {
                 assertTrue(loop.submit(() -> CompletableFuture.supplyAsync(() -> true, batching)
                                 .get(20, TimeUnit.SECONDS))
                         .get());
+            }
+        } finally {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    @Test
+    void news_beyond_the_wake_ups_that_a_loop_spends_at_once_still_arrives() throws Exception {
+        EventLoop loop = new DefaultEventLoop();
+        try {
+            BatchingExecutor batching = threads.from(loop);
+            for (int i = 0; i < 2 * CallbackThreads.NEWS_WAKES; i++) {
+                CountDownLatch heard = new CountDownLatch(1);
+                loop.execute(() -> batching.executeForNews(heard::countDown));
+                assertTrue(heard.await(20, TimeUnit.SECONDS), "news " + i);
             }
         } finally {
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();

@@ -91,6 +91,15 @@ final class FallbackExecutor implements Executor {
         }
     }
 
+    /** The same for what nobody waits for: see {@link BatchingExecutor#executeForNews}. */
+    void executeForNews(Runnable action) {
+        if (wanted == other && wanted instanceof BatchingExecutor batching) {
+            batching.executeForNews(action);
+        } else {
+            execute(action);
+        }
+    }
+
     private void beginToWatch() {
         try {
             other.execute(this::watch);

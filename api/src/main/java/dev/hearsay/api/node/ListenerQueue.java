@@ -2,6 +2,8 @@ package dev.hearsay.api.node;
 
 import dev.hearsay.api.Cluster.Subscription;
 import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -70,26 +72,48 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
 
     /** Adds an event; never blocks. */
     public void offer(E event) {
+        if (add(List.of(event))) {
+            schedule(callbacks.executor());
+        }
+    }
+
+    /** Adds the news of one turn; never blocks. A busy node may hand it on {@linkplain BatchingExecutor#executeForNews a little later}. */
+    void offerNews(List<? extends E> events) {
+        Executor executor = callbacks.executor();
+        // In pieces, so that the listener can take some while the rest is added.
+        for (int from = 0; from < events.size(); from += BATCH) {
+            if (add(events.subList(from, Math.min(events.size(), from + BATCH)))) {
+                schedule(executor instanceof BatchingExecutor batching ? batching::executeForNews : executor);
+            }
+        }
+    }
+
+    /** Returns whether the caller must schedule the task. */
+    private boolean add(List<? extends E> events) {
         synchronized (pending) {
             if (closed) {
-                return;
+                return false;
             }
-            weight += weigh.applyAsLong(event);
-            pending.addLast(event);
-            while (weight > maxWeight.getAsLong()) {
+            int before = pending.size();
+            for (int i = 0; i < events.size(); i++) {
+                weight += weigh.applyAsLong(events.get(i));
+                pending.addLast(events.get(i));
+            }
+            long most = maxWeight.getAsLong();
+            while (weight > most) {
                 weight -= weigh.applyAsLong(pending.removeFirst());
                 dropped.incrementAndGet();
             }
-            if (scheduled) {
-                // One long turn of the loop must not fill the queue before the listener has begun.
-                if (pending.size() == BURST && callbacks.executor() instanceof BatchingExecutor batching) {
-                    batching.flush();
-                }
-                return;
+            // One long turn of the loop must not fill the queue before the listener has begun.
+            if (before < BURST
+                    && pending.size() >= BURST
+                    && callbacks.executor() instanceof BatchingExecutor batching) {
+                batching.flush();
             }
+            boolean idle = !scheduled;
             scheduled = true;
+            return idle;
         }
-        schedule();
     }
 
     @Override
@@ -105,7 +129,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
                 callbacks.failures().failed(event, e);
             }
         }
-        schedule();
+        schedule(callbacks.executor());
     }
 
     @Override
@@ -128,9 +152,9 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         }
     }
 
-    private void schedule() {
+    private void schedule(Executor executor) {
         try {
-            callbacks.executor().execute(this);
+            executor.execute(this);
         } catch (RejectedExecutionException e) {
             // The application has shut its executor down: nobody listens any more.
             synchronized (pending) {

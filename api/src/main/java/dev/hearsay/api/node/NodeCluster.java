@@ -37,6 +37,7 @@ import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -681,6 +682,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             if (topics != null) {
                 topics.onEvents(events);
             }
+            List<ListenerEvent> news = new ArrayList<>(events.size());
             for (Event event : events) {
                 onSaid(event);
                 if (partitions != null && event instanceof Event.MemberEvent) {
@@ -691,9 +693,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 }
                 ReceivedQuery query = serf.on(event);
                 if (query != null || ListenerEvent.concerns(event)) {
-                    ListenerEvent told = new ListenerEvent(event, query);
-                    listeners.forEach(listener -> listener.offer(told));
+                    news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
+                    tell(news);
                     shutdown.onLeft();
                 } else if (event instanceof Event.MergeRefused refused) {
                     Mismatch.refused(name(), refused);
@@ -701,8 +703,14 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     onUpper(event);
                 }
             }
+            tell(news);
             onAllSaid();
             retryJoin.onChange();
+        }
+
+        private void tell(List<ListenerEvent> news) {
+            listeners.forEach(listener -> listener.offerNews(news));
+            news.clear();
         }
 
         @Override

@@ -197,7 +197,7 @@ public final class NodeSharedState implements State {
         }
         if (!said.isEmpty()) {
             for (Watched watch : watches) {
-                said.forEach(watch.queue()::offer);
+                watch.queue().offerNews(said);
             }
             said.clear();
         }

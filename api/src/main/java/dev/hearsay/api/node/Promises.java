@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class Promises {
     private final String node;
     private final NodeLoop loop;
-    private final Executor executor;
+    private final FallbackExecutor executor;
     private final Executor fallback;
     private final BooleanSupplier closing;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
@@ -27,7 +27,7 @@ public final class Promises {
      * @param fallback where it does if the application has shut its executor down
      * @param closing whether the node is stopping
      */
-    Promises(String node, NodeLoop loop, Executor executor, Executor fallback, BooleanSupplier closing) {
+    Promises(String node, NodeLoop loop, FallbackExecutor executor, Executor fallback, BooleanSupplier closing) {
         this.node = node;
         this.loop = loop;
         this.executor = executor;
@@ -77,7 +77,7 @@ public final class Promises {
     private <T> void settle(CompletableFuture<T> promise, @Nullable T value, @Nullable Throwable failure) {
         if (promise instanceof NodeFuture<T> answer) {
             if (answer.settle(value, failure)) {
-                run(answer::publish);
+                run(answer.getNumberOfDependents() == 0 ? executor::executeForNews : executor, answer::publish);
             }
         } else if (failure == null) {
             run(() -> promise.complete(value));
@@ -91,8 +91,12 @@ public final class Promises {
      * too, as all threads of the node have before it is closed.
      */
     public void run(Runnable action) {
+        run(executor, action);
+    }
+
+    private void run(Executor wanted, Runnable action) {
         try {
-            executor.execute(action);
+            wanted.execute(action);
         } catch (RejectedExecutionException e) {
             try {
                 fallback.execute(action);
