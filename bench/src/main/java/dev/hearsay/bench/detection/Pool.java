@@ -45,9 +45,13 @@ abstract class Pool implements AutoCloseable {
         return others;
     }
 
-    /** With the shell's own kill: its start is part of what is measured, a few milliseconds. */
+    /** Java can only kill. Other signals take the shell, whose start is part of what is measured: a few milliseconds. */
     static void signal(String name, Process process) throws IOException, InterruptedException {
-        signal(name, List.of(process.toHandle()));
+        if (name.equals("KILL")) {
+            process.toHandle().destroyForcibly();
+        } else {
+            signal(name, List.of(process.toHandle()));
+        }
     }
 
     static void signal(String name, List<ProcessHandle> processes) throws IOException, InterruptedException {

@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
- * How many user events, or writes to shared state, twenty members take each second. All members send. The rate doubles until a
+ * How many user events, or writes to shared state, twenty members take each second. All members send. The rate rises until a
  * listener misses something or the members fall behind.
  */
 public final class Throughput {
@@ -102,11 +102,17 @@ public final class Throughput {
                 warmUp();
             }
             int sustained = 0;
-            for (int rate = first; rate <= last && sustains(rate); rate *= 2) {
+            for (int rate = first; rate <= last && sustains(rate); rate = next(first, rate)) {
                 sustained = rate;
             }
             System.out.println(members.kind() + ": " + sustained + " a second without a loss");
         }
+    }
+
+    /** Two steps double the rate: 2, 3, 4, 6, 8 and so on. */
+    private static int next(int first, int rate) {
+        boolean doubled = rate % first == 0 && Integer.bitCount(rate / first) == 1;
+        return doubled ? rate + rate / 2 : first * 2 * Integer.highestOneBit(rate / first);
     }
 
     /** Keeps the JIT compilers' work out of the measurement. Each round waits for its arrivals, so a slow machine is not overrun. */
