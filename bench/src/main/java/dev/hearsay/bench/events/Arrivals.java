@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /** When events arrived, by number. Thread-safe. */
 final class Arrivals implements Consumer<Bytes> {
+    /** {@code -Dbytes} fills payloads up to that length. */
+    private static final int LEAST_BYTES = Integer.getInteger("bytes", 0);
+
     private final int members;
     private long[] last = new long[1024];
     private int[] counts = new int[1024];
@@ -54,6 +57,7 @@ final class Arrivals implements Consumer<Bytes> {
     }
 
     static byte[] payload(long number) {
-        return Long.toString(number).getBytes(StandardCharsets.US_ASCII);
+        String digits = Long.toString(number);
+        return ("0".repeat(Math.max(0, LEAST_BYTES - digits.length())) + digits).getBytes(StandardCharsets.US_ASCII);
     }
 }

@@ -56,6 +56,7 @@ public final class Throughput {
             "state_overruns",
             "state_hot_dropped",
             "state_withheld",
+            "state_wanted",
             "suspicions_raised");
 
     private final LongAdder arrivals = new LongAdder();

@@ -107,7 +107,7 @@ final class HotQueue {
             most = most == null || oldest.rounds > most.rounds ? oldest : most;
         }
         if (most != null) {
-            remove(most);
+            remove(most.entry.id());
         }
         return true;
     }
@@ -152,9 +152,12 @@ final class HotQueue {
         }
     }
 
-    private void remove(HotEntry hot) {
-        byId.remove(hot.entry.id());
-        drop(hot);
+    /** Tells no more of any version of that entry. */
+    void remove(EntryId id) {
+        HotEntry hot = byId.remove(id);
+        if (hot != null) {
+            drop(hot);
+        }
     }
 
     private void drop(HotEntry hot) {

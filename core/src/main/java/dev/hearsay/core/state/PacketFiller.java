@@ -59,6 +59,11 @@ final class PacketFiller {
         (bytes > most ? packet.large : packet.announced).append(entry.hash());
     }
 
+    /** Announces an entry that is known to fit into a packet. */
+    void announce(long hash) {
+        packet(Sending.HASH, null).announced.append(hash);
+    }
+
     private Packet packet(int bytes, @Nullable HotEntry told) {
         if (packets.isEmpty() || left < bytes) {
             packets.add(new Packet());

@@ -43,6 +43,9 @@ final class Spreading {
     private final long firstDelay;
     private final HotQueue hot = new HotQueue();
 
+    /** Entries that have come by mail since the last round. One announcement is all that they need, so they stay out of the queue. */
+    private Hashes receipts = new Hashes();
+
     /** The timer that counts; those with other numbers are stale. */
     private int number;
 
@@ -89,7 +92,7 @@ final class Spreading {
 
     /** How many entries are told of. */
     int size() {
-        return hot.size();
+        return hot.size() + receipts.size();
     }
 
     /** Whether this version is being told of: an exchange need not care for it. */
@@ -102,8 +105,11 @@ final class Spreading {
         if (hops == StateFrame.Pushed.OLD || !spreads()) {
             return;
         }
-        recent = hot.size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
-        if (hot.add(new HotEntry(entry, hops, hops == 0 && entry.writer() == replica))) {
+        recent = size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
+        if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MOST) {
+            hot.remove(entry.id());
+            receipts.append(entry.hash());
+        } else if (hot.add(new HotEntry(entry, hops, hops == 0 && entry.writer() == replica))) {
             counters.count(Counter.STATE_HOT_DROPPED);
         }
         schedule(now, firstDelay, out);
@@ -143,7 +149,8 @@ final class Spreading {
         }
         waiting = false;
         requested.askAgain(now, out);
-        if (hot.size() > 0) {
+        if (size() > 0) {
+            announceReceipts(now, out);
             round(now, out);
         }
         if (hot.size() > 0 || requested.size() > 0) {
@@ -164,30 +171,33 @@ final class Spreading {
         boolean mailed = recent >= BUSY_ENTRIES && mails() && mail(news, now, out);
         recent -= recent / config.rounds();
         PacketFiller filler = sending.filler();
-        PacketFiller receipts = sending.filler();
         int young = switchHops();
         for (HotEntry each : news) {
-            if (cameByMail(each)) {
-                receipts.announce(each.entry, each.bytes(sending), each);
-            } else if (pushes(each, young)) {
+            if (pushes(each, young)) {
                 filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
             } else if (!(mailed && each.mailed)) {
                 filler.announce(each.entry, each.bytes(sending), each);
             }
-            if (filler.packets().size() + receipts.packets().size() > MOST_PACKETS) {
+            if (filler.packets().size() > MOST_PACKETS) {
                 break;
             }
         }
         send(filler, members, now, out);
-        if (!receipts.packets().isEmpty()) {
-            // One round to random members would miss one in seventy. This way each member has its own few informants.
-            send(receipts, partners.successors(config.fanout()), now, out);
-        }
-        hot.removeIf(each -> each.rounds() >= (cameByMail(each) ? 1 : config.rounds()));
+        hot.removeIf(each -> each.rounds() >= config.rounds());
     }
 
-    private boolean cameByMail(HotEntry each) {
-        return each.hops == StateFrame.Pushed.MAILED && mails();
+    /** One round to random members would miss one in seventy. With successors, each member has its own few informants. */
+    private void announceReceipts(long now, Outbox out) {
+        PacketFiller filler = sending.filler();
+        for (int i = 0; i < receipts.size(); i++) {
+            if (table.contains(receipts.at(i))) {
+                filler.announce(receipts.at(i));
+            }
+        }
+        receipts = new Hashes();
+        if (!filler.packets().isEmpty()) {
+            send(filler, partners.successors(config.fanout()), now, out);
+        }
     }
 
     private boolean mails() {
