@@ -119,8 +119,9 @@ public sealed interface Event {
      *
      * @param before what was there; null if nothing
      * @param after what is there now; null if it was dropped, because it has been over for long
+     * @param slot a small number that this entry's id, and no other, has from its arrival until it is dropped
      */
-    record StateChanged(@Nullable Entry before, @Nullable Entry after) implements Event {}
+    record StateChanged(@Nullable Entry before, @Nullable Entry after, int slot) implements Event {}
 
     /** This node is fetching the whole state of another: so many entries of so many have come. */
     record StateProgress(int entries, int total, boolean complete) implements Event {}

@@ -8,7 +8,7 @@ final class LazySketch {
     /** Changes that may wait. Catching up with them keeps the node busy for about a millisecond. */
     static final int MOST_WAITING = 1 << 14;
 
-    private final HashIndex entries;
+    private final StateTable entries;
     private Sketch sketch;
     private Hashes added = new Hashes();
     private Hashes removed = new Hashes();
@@ -16,8 +16,8 @@ final class LazySketch {
     /** Whether changes have gone unrecorded. */
     private boolean outdated;
 
-    /** @param entries empty as yet; its owner reports each change after making it */
-    LazySketch(HashIndex entries, int cells) {
+    /** @param entries empty as yet; it reports each change */
+    LazySketch(StateTable entries, int cells) {
         this.entries = entries;
         this.sketch = new Sketch(cells);
     }

@@ -58,7 +58,7 @@ final class Merging {
     void settleUpTo(long stamp, Outbox out) {
         if (stamp > horizon) {
             horizon = stamp;
-            table.dropOver(horizon, dropped -> out.emit(new Event.StateChanged(dropped, null)));
+            table.dropOver(horizon, out::emit);
         }
     }
 
@@ -113,20 +113,19 @@ final class Merging {
     private void giveUp(Entry version, long now, Outbox out) {
         Entry known = table.find(version.id());
         if (known != null && known.stamp() == version.stamp() && future.canGoNow(known, now)) {
-            table.remove(known);
-            out.emit(new Event.StateChanged(known, null));
+            out.emit(table.remove(known));
         }
     }
 
     /** An entry that has been checked. */
     void put(Entry entry, Outbox out) {
-        Entry before = table.put(entry);
-        future.replaced(before, entry);
-        boolean over = entry.over() <= horizon;
-        if (over) {
+        Event.StateChanged change = table.put(entry);
+        future.replaced(change.before(), entry);
+        if (entry.over() <= horizon) {
             table.remove(entry);
+            change = new Event.StateChanged(change.before(), null, change.slot());
         }
-        out.emit(new Event.StateChanged(before, over ? null : entry));
+        out.emit(change);
     }
 
     /** Whether there is no room for the entry in the place of another. */
@@ -141,10 +140,10 @@ final class Merging {
         if (entry.intact()) {
             return true;
         }
-        table.remove(entry);
+        Event.StateChanged dropped = table.remove(entry);
         refuse();
         quarantine(entry, Reason.CORRUPT, out);
-        out.emit(new Event.StateChanged(entry, null));
+        out.emit(dropped);
         return false;
     }
 

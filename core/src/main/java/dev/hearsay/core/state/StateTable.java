@@ -1,18 +1,26 @@
 package dev.hearsay.core.state;
 
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Prng;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Deque;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The entries that a node keeps, of each id the greatest it has heard of; with a sum over all hashes and a {@link Sketch} that follow its
  * changes, so that comparing with another node costs the same for any number of entries.
+ *
+ * <p>An id keeps one slot of a list for as long as it is here. So a new version of an entry changes neither the order nor the index of ids.
  */
 final class StateTable {
     /** Cells that are kept up from the start; more are made when they are asked for. A packet holds about as many. */
@@ -20,42 +28,49 @@ final class StateTable {
 
     private static final int SLACK = 1024;
 
-    /** Looked up only. Ids are comparable, so those that collide on purpose cost no more than in a tree. */
-    private final Map<EntryId, Entry> byId = new HashMap<>();
-
-    /** Apart from the entries, so that a new version of one costs no walk through a tree. */
-    private final NavigableMap<EntryId, EntryId> ids = new TreeMap<>();
-
-    private final NavigableMap<EntryId, Entry> entries =
-            new SortedView<>(ids, id -> Objects.requireNonNull(byId.get(id)));
-
-    private final HashIndex byHash;
+    private final long seed;
+    private final List<@Nullable Entry> slots = new ArrayList<>();
+    private final Deque<Integer> free = new ArrayDeque<>(0);
+    private final SlotIndex byId = new SlotIndex();
+    private final SlotIndex byHash = new SlotIndex();
+    private final NavigableMap<EntryId, Integer> sorted = new TreeMap<>();
+    private final NavigableMap<EntryId, Entry> entries = new SortedView<>(sorted, this::at);
 
     /** Entries that are over some day, the first of them first; those that are no longer in the table are skipped. */
     private final PriorityQueue<Entry> ending =
             new PriorityQueue<>(Comparator.comparingLong(Entry::over).thenComparing(Entry::id));
 
-    private final LazySketch sketch;
+    private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
     private long sum;
     private long bytes;
     private int live;
 
-    /** @param seed see {@link HashIndex} */
+    /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
     StateTable(long seed) {
-        byHash = new HashIndex(seed);
-        sketch = new LazySketch(byHash, KEPT_CELLS);
+        this.seed = seed;
     }
 
     @Nullable Entry find(EntryId id) {
-        return byId.get(id);
+        int slot = slotOf(id, tag(id));
+        return slot < 0 ? null : at(slot);
     }
 
     @Nullable Entry find(long hash) {
-        return byHash.find(hash);
+        int slot = slotOf(hash);
+        return slot < 0 ? null : at(slot);
     }
 
     boolean contains(long hash) {
-        return byHash.contains(hash);
+        return slotOf(hash) >= 0;
+    }
+
+    /** Visits the hashes of all entries, in no order. */
+    void forEachHash(LongConsumer action) {
+        for (Entry entry : slots) {
+            if (entry != null) {
+                action.accept(entry.hash());
+            }
+        }
     }
 
     /** All entries by id; read only. */
@@ -63,15 +78,20 @@ final class StateTable {
         return entries;
     }
 
-    /** Puts an entry in the place of another with its id, if there was one: that is returned. */
-    @Nullable Entry put(Entry entry) {
-        Entry before = byId.put(entry.id(), entry);
-        if (before != null) {
-            forget(before);
+    /** Puts an entry in the place of another with its id, if there was one. */
+    Event.StateChanged put(Entry entry) {
+        int tag = tag(entry.id());
+        int slot = slotOf(entry.id(), tag);
+        Entry before = slot < 0 ? null : at(slot);
+        if (before == null) {
+            slot = freeSlot();
+            byId.add(tag, slot);
+            sorted.put(entry.id(), slot);
         } else {
-            ids.put(entry.id(), entry.id());
+            forget(before, slot);
         }
-        byHash.put(entry);
+        slots.set(slot, entry);
+        byHash.add(tag(entry.hash()), slot);
         sketch.onAdded(entry.hash());
         sum += entry.hash();
         bytes += entry.bytes();
@@ -80,18 +100,65 @@ final class StateTable {
             ending.add(entry);
             tidyEnding();
         }
-        return before;
+        return new Event.StateChanged(before, entry, slot);
     }
 
-    /** Drops an entry. */
-    void remove(Entry entry) {
-        byId.remove(entry.id());
-        ids.remove(entry.id());
-        forget(entry);
+    /** Drops an entry that is here. */
+    Event.StateChanged remove(Entry entry) {
+        int tag = tag(entry.id());
+        int slot = slotOf(entry.id(), tag);
+        Entry gone = at(slot);
+        slots.set(slot, null);
+        free.push(slot);
+        byId.remove(tag, slot);
+        sorted.remove(gone.id());
+        forget(gone, slot);
+        return new Event.StateChanged(gone, null, slot);
     }
 
-    private void forget(Entry entry) {
-        byHash.remove(entry.hash());
+    private int freeSlot() {
+        if (!free.isEmpty()) {
+            return free.pop();
+        }
+        slots.add(null);
+        return slots.size() - 1;
+    }
+
+    private Entry at(int slot) {
+        return Objects.requireNonNull(slots.get(slot));
+    }
+
+    /** Negative if there is none. */
+    private int slotOf(EntryId id, int tag) {
+        for (int cell = byId.first(tag); cell != SlotIndex.NONE; cell = byId.next(cell)) {
+            if (at(byId.slot(cell)).id().equals(id)) {
+                return byId.slot(cell);
+            }
+        }
+        return -1;
+    }
+
+    /** Likewise. */
+    private int slotOf(long hash) {
+        for (int cell = byHash.first(tag(hash)); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
+            if (at(byHash.slot(cell)).hash() == hash) {
+                return byHash.slot(cell);
+            }
+        }
+        return -1;
+    }
+
+    /** Not {@link EntryId#hashCode}: keys come from users, and that collides on demand. */
+    private int tag(EntryId id) {
+        return tag(Fnv.bytes(Fnv.text(Fnv.octet(seed, id.kind()), id.collection()), id.key()) ^ id.owner());
+    }
+
+    private int tag(long hash) {
+        return (int) Prng.mix(hash ^ seed);
+    }
+
+    private void forget(Entry entry, int slot) {
+        byHash.remove(tag(entry.hash()), slot);
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();
@@ -100,18 +167,17 @@ final class StateTable {
 
     /** Versions that were replaced do not stay here until their end, if they are many. */
     private void tidyEnding() {
-        if (ending.size() > 2 * byId.size() + SLACK) {
+        if (ending.size() > 2 * size() + SLACK) {
             ending.removeIf(entry -> find(entry.hash()) == null);
         }
     }
 
     /** Drops what was over at that time of the clocks, or before. */
-    void dropOver(long time, Consumer<Entry> dropped) {
+    void dropOver(long time, Consumer<Event.StateChanged> dropped) {
         for (Entry first = ending.peek(); first != null && first.over() <= time; first = ending.peek()) {
             ending.remove();
-            if (find(first.hash()) != null) {
-                remove(first);
-                dropped.accept(first);
+            if (first.equals(find(first.id()))) {
+                dropped.accept(remove(first));
             }
         }
     }
@@ -126,7 +192,7 @@ final class StateTable {
     }
 
     int size() {
-        return byId.size();
+        return sorted.size();
     }
 
     /** How many are no tombstones. */

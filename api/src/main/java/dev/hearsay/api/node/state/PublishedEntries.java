@@ -6,10 +6,6 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.SortedView;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.NavigableMap;
 import org.pcollections.TreePMap;
 
@@ -19,46 +15,24 @@ import org.pcollections.TreePMap;
  * array.
  */
 public final class PublishedEntries {
-    /** On the loop, like the next three: with the changes of this turn. */
+    /** On the loop, like the next: with the changes of this turn. */
     private TreePMap<EntryId, Integer> sorted = TreePMap.empty();
 
     private PersistentArray<Entry> entries = new PersistentArray<>();
-
-    /** The same as {@link #sorted}, and quicker to search. */
-    private final Map<EntryId, Integer> slots = new HashMap<>();
-
-    private final Deque<Integer> free = new ArrayDeque<>();
 
     /** What others see. */
     private volatile NavigableMap<EntryId, Entry> published = current();
 
     /** On the loop: something has changed. */
     public void apply(Event.StateChanged change) {
+        Entry before = change.before();
         Entry after = change.after();
-        if (after != null) {
-            entries = entries.with(slot(after.id()), after);
-        } else if (change.before() != null) {
-            remove(change.before().id());
+        if (before == null && after != null) {
+            sorted = sorted.plus(after.id(), change.slot());
+        } else if (before != null && after == null) {
+            sorted = sorted.minus(before.id());
         }
-    }
-
-    private Integer slot(EntryId id) {
-        Integer slot = slots.get(id);
-        if (slot == null) {
-            slot = free.isEmpty() ? Integer.valueOf(slots.size()) : free.pop();
-            slots.put(id, slot);
-            sorted = sorted.plus(id, slot);
-        }
-        return slot;
-    }
-
-    private void remove(EntryId id) {
-        Integer slot = slots.remove(id);
-        if (slot != null) {
-            sorted = sorted.minus(id);
-            entries = entries.with(slot, null);
-            free.push(slot);
-        }
+        entries = entries.with(change.slot(), after);
     }
 
     /** On the loop: all entries, this turn's changes included. */

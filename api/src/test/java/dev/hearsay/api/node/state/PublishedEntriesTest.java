@@ -24,12 +24,13 @@ class PublishedEntriesTest {
         List<NavigableMap<EntryId, Entry>> snapshots = new ArrayList<>();
         for (int step = 1; step <= 30_000; step++) {
             // Enough keys for an array of four levels.
-            EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + random.nextInt(8_000)));
+            int slot = random.nextInt(8_000);
+            EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + slot));
             if (model.containsKey(id) && random.nextInt(3) == 0) {
-                entries.apply(new Event.StateChanged(model.remove(id), null));
+                entries.apply(new Event.StateChanged(model.remove(id), null, slot));
             } else {
                 Entry entry = Entry.of(id, step, 1, 0, Bytes.EMPTY);
-                entries.apply(new Event.StateChanged(model.put(id, entry), entry));
+                entries.apply(new Event.StateChanged(model.put(id, entry), entry, slot));
             }
             assertEquals(model.get(id), entries.current().get(id));
             if (step % 1_000 == 0) {

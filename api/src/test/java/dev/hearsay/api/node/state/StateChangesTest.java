@@ -32,11 +32,11 @@ class StateChangesTest {
 
     /** What is told when this entry comes. */
     private List<String> put(Entry after) {
-        return apply(new Event.StateChanged(entries.get(after.id()), after));
+        return apply(new Event.StateChanged(entries.get(after.id()), after, 0));
     }
 
     private List<String> drop(Entry entry) {
-        return apply(new Event.StateChanged(entry, null));
+        return apply(new Event.StateChanged(entry, null, 0));
     }
 
     private List<String> apply(Event.StateChanged event) {

@@ -1,0 +1,102 @@
+package dev.hearsay.core.state;
+
+/**
+ * Finds the slots of a {@link StateTable} by well-mixed tags of 32 bits, with linear probing. Several slots may have the same tag. A search
+ * mostly reads one cache line, and the garbage collector has no reference to follow.
+ */
+final class SlotIndex {
+    /** In place of a cell. */
+    static final int NONE = -1;
+
+    private static final int FIRST_CELLS = 4;
+
+    /** A cell is two numbers: the tag, and the slot plus one. That is 0 in a free cell. */
+    private int[] cells = new int[2 * FIRST_CELLS];
+
+    private int size;
+
+    /** The first cell with that tag, or {@link #NONE}. Cells are valid until the next change. */
+    int first(int tag) {
+        return search(home(tag), tag);
+    }
+
+    /** The next cell with the tag of that one, or {@link #NONE}. */
+    int next(int cell) {
+        return search(after(cell), cells[cell]);
+    }
+
+    int slot(int cell) {
+        return cells[cell + 1] - 1;
+    }
+
+    void add(int tag, int slot) {
+        if (4 * ++size > cells.length) {
+            grow();
+        }
+        place(tag, slot + 1);
+    }
+
+    /** Closes the gap with later cells that a search would not reach otherwise. */
+    void remove(int tag, int slot) {
+        int gap = first(tag);
+        while (gap != NONE && slot(gap) != slot) {
+            gap = next(gap);
+        }
+        if (gap == NONE) {
+            return;
+        }
+        for (int at = after(gap); occupied(at); at = after(at)) {
+            if (wrap(at - home(cells[at])) >= wrap(at - gap)) {
+                cells[gap] = cells[at];
+                cells[gap + 1] = cells[at + 1];
+                gap = at;
+            }
+        }
+        cells[gap + 1] = 0;
+        size--;
+    }
+
+    private int search(int from, int tag) {
+        for (int at = from; occupied(at); at = after(at)) {
+            if (cells[at] == tag) {
+                return at;
+            }
+        }
+        return NONE;
+    }
+
+    private void grow() {
+        int[] old = cells;
+        cells = new int[2 * old.length];
+        for (int at = 0; at < old.length; at += 2) {
+            if (old[at + 1] != 0) {
+                place(old[at], old[at + 1]);
+            }
+        }
+    }
+
+    private void place(int tag, int content) {
+        int at = home(tag);
+        while (occupied(at)) {
+            at = after(at);
+        }
+        cells[at] = tag;
+        cells[at + 1] = content;
+    }
+
+    private boolean occupied(int cell) {
+        return cells[cell + 1] != 0;
+    }
+
+    private int home(int tag) {
+        return wrap(tag << 1);
+    }
+
+    private int after(int cell) {
+        return wrap(cell + 2);
+    }
+
+    private int wrap(int cell) {
+        return cell & (cells.length - 1);
+    }
+}
