@@ -84,7 +84,8 @@ public final class MemberlistSizes implements Sizes {
                     + sequence(ack.sequence())
                     + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
         } else if (message instanceof Message.UserEvent event) {
-            // By its class. Before Java 23, threads that test one class against two interfaces fight over a cache line.
+            // By its class: before Java 23, threads that test one class against two interfaces fight over a cache line
+            // (JDK-8180450).
             return 1 + SerfSizes.of(event);
         } else if (message instanceof Message.Compound compound) {
             int total = perCompound();

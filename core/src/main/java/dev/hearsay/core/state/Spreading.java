@@ -209,7 +209,7 @@ final class Spreading {
      * cheaper than having each member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce
      * them once, to their successors, for members that this node does not reach.
      *
-     * @return false if they do not fit
+     * @return false if there are none, or they do not fit
      */
     private boolean mail(List<HotEntry> news, long now, Outbox out) {
         PacketFiller filler = sending.filler();
@@ -231,8 +231,9 @@ final class Spreading {
                 filler.announce(each.entry, each.bytes(sending), each);
             }
         }
-        filler.packets().forEach(packet -> packet.told().forEach(each -> each.mailed = true));
         send(filler, partners.pick(Gossip.MAIL), now, out);
+        // Not those that the budget has held back.
+        filler.packets().forEach(packet -> packet.told().forEach(each -> each.mailed = each.rounds() > 0));
         return true;
     }
 
