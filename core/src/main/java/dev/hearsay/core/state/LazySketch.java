@@ -5,7 +5,7 @@ package dev.hearsay.core.state;
  * processor's cache. If there were more changes than there are entries, it costs less to begin anew.
  */
 final class LazySketch {
-    /** Changes that may wait. Catching up with them keeps the node busy for about a millisecond. */
+    /** Changes that may wait. It bounds their memory, and how long catching up keeps the node busy. */
     static final int MOST_WAITING = 1 << 14;
 
     private final StateTable entries;

@@ -11,7 +11,7 @@ import org.pcollections.TreePMap;
 
 /**
  * The node's entries once more, as an immutable map that any thread may read. Each version shares nearly all of its memory with the one
- * before, so a snapshot costs nothing. A sorted tree gives each id a slot in an array. Most changes replace an entry, and touch only the
+ * before, so a snapshot costs nothing. A sorted tree has the slot of each id in an array. Most changes replace an entry, and touch only the
  * array.
  */
 public final class PublishedEntries {
