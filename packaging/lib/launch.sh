@@ -105,6 +105,8 @@ launch() {
             collector=Parallel
             # With full inlining, compiling takes as long as a run of 1,000 members.
             set -- -XX:MaxRAMPercentage=70 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50 "$@"
+            # By default the young generation grows to gigabytes, whose page faults cost more than the collections saved.
+            set -- -XX:GCTimeRatio=9 "$@"
             # Each input touches another member's memory.
             has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
             ;;

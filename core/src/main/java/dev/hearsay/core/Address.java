@@ -71,6 +71,11 @@ public final class Address {
         System.arraycopy(ip, 0, target, index, ip.length);
     }
 
+    /** One byte of the IP address as it arrived, 0 to 255; the index is below {@link #ipLength}. */
+    public int ipByte(int index) {
+        return ip[index] & 0xFF;
+    }
+
     /** How many bytes the IP address has: 4 or 16. */
     public int ipLength() {
         return ip.length;

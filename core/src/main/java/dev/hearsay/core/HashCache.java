@@ -16,6 +16,10 @@ public final class HashCache {
     private final int width;
 
     private int[] places;
+
+    /** How many places there are. Reading the array's length would wait for another cache line before each search. */
+    private int count = FIRST_PLACES;
+
     private int size;
 
     /** An empty table of records with so many values each. */
@@ -41,7 +45,7 @@ public final class HashCache {
      * @return where it is, until the next call
      */
     public int add(int hash) {
-        if (size * 2 >= count() && count() < MAX_RECORDS) {
+        if (size * 2 >= count && count < MAX_RECORDS) {
             grow();
         }
         int at = place(hash);
@@ -72,6 +76,7 @@ public final class HashCache {
     private void grow() {
         int[] old = places;
         places = new int[old.length * 2];
+        count *= 2;
         size = 0;
         for (int from = 0; from < old.length; from += width) {
             if (old[from + 1] != 0) {
@@ -86,17 +91,13 @@ public final class HashCache {
     private int place(int hash) {
         int free = -1;
         for (int i = 0; i < NEAR; i++) {
-            int at = ((hash + i) & (count() - 1)) * width;
+            int at = ((hash + i) & (count - 1)) * width;
             if (holds(at, hash)) {
                 return at;
             }
             free = free < 0 && !occupied(at) ? at : free;
         }
-        return free < 0 ? (hash & (count() - 1)) * width : free;
-    }
-
-    private int count() {
-        return places.length / width;
+        return free < 0 ? (hash & (count - 1)) * width : free;
     }
 
     private boolean holds(int at, int hash) {

@@ -403,6 +403,21 @@ public final class Node {
         return counters;
     }
 
+    /** {@link Vitals#health} alone. It and the next two are cheap enough to ask of thousands of nodes each second. */
+    public int healthScore() {
+        return health.score();
+    }
+
+    /** {@link Vitals#queuedUpdates} alone. */
+    public int queuedUpdates() {
+        return dissemination.size();
+    }
+
+    /** {@link Vitals#suspicions} alone. */
+    public int suspected() {
+        return suspicions.size();
+    }
+
     /** Figures at this moment. */
     public Vitals vitals() {
         return Vitals.of(this);

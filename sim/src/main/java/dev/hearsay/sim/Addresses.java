@@ -35,8 +35,7 @@ final class Addresses {
 
     /** The count that the last three bytes of any address stand for; -1 or more. */
     static int index(Address address) {
-        byte[] ip = address.ip();
-        int end = ip.length;
-        return ((ip[end - 3] & 0xFF) << 16 | (ip[end - 2] & 0xFF) << 8 | (ip[end - 1] & 0xFF)) - 1;
+        int end = address.ipLength();
+        return (address.ipByte(end - 3) << 16 | address.ipByte(end - 2) << 8 | address.ipByte(end - 1)) - 1;
     }
 }

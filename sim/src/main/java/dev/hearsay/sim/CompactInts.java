@@ -24,10 +24,15 @@ final class CompactInts {
 
     void set(int index, int value) {
         size = Math.max(size, index + 1);
+        if (dense && index < cells.length) {
+            // Without a look at the old value, nothing waits for memory.
+            cells[index] = value;
+            return;
+        }
         if (value == get(index)) {
             return;
         }
-        if (dense ? index >= cells.length : pairs * 4 >= cells.length) {
+        if (dense || pairs * 4 >= cells.length) {
             grow();
         }
         store(index, value);

@@ -1,7 +1,5 @@
 package dev.hearsay.sim;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Something that will happen at a node at a moment of virtual time.
  *
@@ -13,9 +11,6 @@ abstract class Occurrence implements Comparable<Occurrence> {
     final int to;
     final int from;
     final long sequence;
-
-    /** The next one in the same slot of the wheel. */
-    @Nullable Occurrence next;
 
     /**
      * Describes when and where.

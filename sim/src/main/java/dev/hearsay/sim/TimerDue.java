@@ -5,10 +5,15 @@ import dev.hearsay.core.Timer;
 /** A timer comes due in the process that asked for it. */
 final class TimerDue extends OwnInput {
     private final Timer timer;
+    private final int kind;
+    private final long digest;
 
     TimerDue(long time, SimProcess process, long sequence, Timer timer) {
         super(time, process, sequence);
         this.timer = timer;
+        Digest seen = process.engine().look(timer);
+        this.kind = seen.kind();
+        this.digest = seen.hash();
     }
 
     /** The same timer at another virtual time: its machine's clock has got another speed. */
@@ -23,12 +28,12 @@ final class TimerDue extends OwnInput {
 
     @Override
     int kind() {
-        return process.engine().look(timer).kind();
+        return kind;
     }
 
     @Override
     long digest() {
-        return process.engine().look(timer).hash();
+        return digest;
     }
 
     @Override

@@ -25,9 +25,16 @@ final class TimingWheel {
     // Together with the tick this covers all 63 bits of a time: nothing overflows.
     private static final int LEVELS = 6;
 
-    private final @Nullable Occurrence[][] slots = new @Nullable Occurrence[LEVELS][SLOTS];
+    /** A slot that has held more gives its memory back. */
+    private static final int KEPT_CAPACITY = 1024;
+
+    /** Arrays and not linked lists: the processor fetches the occurrences of a slot from memory side by side. */
+    private final List<List<Occurrence>> slots = new ArrayList<>();
+
     private final long[][] occupied = new long[LEVELS][WORDS];
     private final PriorityQueue<Occurrence> late = new PriorityQueue<>();
+
+    private final long[] ticks = new long[128];
 
     // The occurrences of the current tick, sorted; those before `batchNext` have been taken.
     private @Nullable Occurrence[] batch = new @Nullable Occurrence[64];
@@ -35,6 +42,12 @@ final class TimingWheel {
     private int batchEnd;
     private long tick;
     private long size;
+
+    TimingWheel() {
+        for (int i = 0; i < LEVELS * SLOTS; i++) {
+            slots.add(new ArrayList<>());
+        }
+    }
 
     /** How many occurrences are waiting. */
     long size() {
@@ -76,10 +89,9 @@ final class TimingWheel {
     /** Takes all that fit out, in no particular order. Goes through everything that waits. */
     List<Occurrence> take(Predicate<Occurrence> which) {
         List<Occurrence> taken = new ArrayList<>();
-        for (@Nullable Occurrence[] level : slots) {
-            for (int slot = 0; slot < SLOTS; slot++) {
-                level[slot] = without(level[slot], which, taken);
-            }
+        // A slot that becomes empty is found to be so when its time comes.
+        for (List<Occurrence> slot : slots) {
+            slot.removeIf(each -> which.test(each) && taken.add(each));
         }
         int kept = batchNext;
         for (int i = batchNext; i < batchEnd; i++) {
@@ -97,30 +109,10 @@ final class TimingWheel {
         return taken;
     }
 
-    /** The list without those that fit, in another order; a slot that is empty now is found to be so when its time comes. */
-    private static @Nullable Occurrence without(
-            @Nullable Occurrence first, Predicate<Occurrence> which, List<Occurrence> taken) {
-        Occurrence kept = null;
-        Occurrence each = first;
-        while (each != null) {
-            Occurrence following = each.next;
-            if (which.test(each)) {
-                each.next = null;
-                taken.add(each);
-            } else {
-                each.next = kept;
-                kept = each;
-            }
-            each = following;
-        }
-        return kept;
-    }
-
     private void place(Occurrence occurrence, long at) {
         int level = (Long.SIZE - 1 - Long.numberOfLeadingZeros(at ^ tick)) / DIGIT_BITS;
         int slot = digit(at, level);
-        occurrence.next = slots[level][slot];
-        slots[level][slot] = occurrence;
+        slots.get(level * SLOTS + slot).add(occurrence);
         occupied[level][slot >> 6] |= 1L << slot;
     }
 
@@ -153,13 +145,26 @@ final class TimingWheel {
 
     /** Distributes a slot whose time has begun: into the batch what happens in this tick, the rest to lower levels. */
     private void spill(int level, int slot) {
-        Occurrence each = slots[level][slot];
-        slots[level][slot] = null;
+        List<Occurrence> due = slots.get(level * SLOTS + slot);
         occupied[level][slot >> 6] &= ~(1L << slot);
-        while (each != null) {
-            Occurrence following = each.next;
-            each.next = null;
-            long at = each.time >>> TICK_BITS;
+        for (int first = 0; first < due.size(); first += ticks.length) {
+            distribute(due, first, Math.min(ticks.length, due.size() - first));
+        }
+        if (due.size() > KEPT_CAPACITY) {
+            slots.set(level * SLOTS + slot, new ArrayList<>());
+        } else {
+            due.clear();
+        }
+    }
+
+    private void distribute(List<Occurrence> due, int first, int count) {
+        // A loop that only reads lets the processor wait for many cache misses at once.
+        for (int i = 0; i < count; i++) {
+            ticks[i] = due.get(first + i).time >>> TICK_BITS;
+        }
+        for (int i = 0; i < count; i++) {
+            Occurrence each = due.get(first + i);
+            long at = ticks[i];
             if (at == tick) {
                 if (batchEnd == batch.length) {
                     batch = Arrays.copyOf(batch, batchEnd * 2);
@@ -168,7 +173,6 @@ final class TimingWheel {
             } else {
                 place(each, at);
             }
-            each = following;
         }
     }
 

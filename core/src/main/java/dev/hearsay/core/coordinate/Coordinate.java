@@ -27,7 +27,8 @@ public final class Coordinate {
     private final double adjustment;
     private final double height;
 
-    private Coordinate(double[] vector, double error, double adjustment, double height) {
+    /** Keeps the vector, which nobody may change afterwards. */
+    Coordinate(double[] vector, double error, double adjustment, double height) {
         this.vector = vector;
         this.error = error;
         this.adjustment = adjustment;
@@ -74,6 +75,11 @@ public final class Coordinate {
     /** Above the point: seconds. */
     public double height() {
         return height;
+    }
+
+    /** The same place with another adjustment. */
+    Coordinate adjusted(double seconds) {
+        return new Coordinate(vector, error, seconds, height);
     }
 
     /** Whether all its numbers are finite; others come only from broken or hostile members. */
@@ -124,7 +130,11 @@ public final class Coordinate {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(new double[] {Arrays.hashCode(vector), error, adjustment, height});
+        // The simulator's traces depend on the value.
+        int hash = 31 + Double.hashCode(Arrays.hashCode(vector));
+        hash = 31 * hash + Double.hashCode(error);
+        hash = 31 * hash + Double.hashCode(adjustment);
+        return 31 * hash + Double.hashCode(height);
     }
 
     /** The point, the height and the error, in milliseconds. */

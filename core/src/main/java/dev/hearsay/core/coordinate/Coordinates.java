@@ -4,9 +4,6 @@ import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** This node's network coordinate, and those of the members that have answered its pings. */
@@ -16,7 +13,7 @@ public final class Coordinates {
 
     private final @Nullable Vivaldi vivaldi;
     private final Counters counters;
-    private final Map<String, Coordinate> known = new LinkedHashMap<>();
+    private final KnownCoordinates known = new KnownCoordinates(MAX_KNOWN);
 
     /** Coordinates of a node. If it does not take part, it has none, and does not look at others'. */
     public Coordinates(boolean takesPart, Counters counters, Prng random) {
@@ -48,13 +45,9 @@ public final class Coordinates {
             counters.count(Counter.COORDINATES_REJECTED);
             return;
         }
-        // Taken out first, so that it is the last to be forgotten.
-        known.remove(from.name());
-        known.put(from.name(), said);
-        if (known.size() > MAX_KNOWN) {
-            Iterator<String> eldest = known.keySet().iterator();
-            vivaldi.forget(eldest.next());
-            eldest.remove();
+        String forgotten = known.put(from.name(), said);
+        if (forgotten != null) {
+            vivaldi.forget(forgotten);
         }
     }
 

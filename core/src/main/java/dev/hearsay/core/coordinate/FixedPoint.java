@@ -33,7 +33,7 @@ public record FixedPoint(int exponent) {
         for (int i = 0; i < vector.length; i++) {
             vector[i] = lengths.nearest(vector[i]);
         }
-        return Coordinate.of(
+        return new Coordinate(
                 vector,
                 ERROR.nearest(exact.error()),
                 lengths.nearest(exact.adjustment()),

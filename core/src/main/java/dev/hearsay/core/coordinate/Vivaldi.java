@@ -60,7 +60,9 @@ public final class Vivaldi {
     public Vivaldi(Prng prng, Coordinate start) {
         this.prng = prng;
         this.own = start;
-        this.origin = Coordinate.of(new double[start.dimensions()], Coordinate.MAX_ERROR, 0, Coordinate.MIN_HEIGHT);
+        this.origin = start.compatible(Coordinate.ORIGIN)
+                ? Coordinate.ORIGIN
+                : new Coordinate(new double[start.dimensions()], Coordinate.MAX_ERROR, 0, Coordinate.MIN_HEIGHT);
     }
 
     /** Where this node is, as far as it knows. */
@@ -133,7 +135,7 @@ public final class Vivaldi {
             sum += miss;
         }
         // Half of the mean: the other adds the other half.
-        own = Coordinate.of(own.vector(), own.error(), sum / (2 * ADJUSTMENT_WINDOW), own.height());
+        own = own.adjusted(sum / (2 * ADJUSTMENT_WINDOW));
     }
 
     /** The own coordinate, pushed away from the other by so many seconds; towards it if the force is negative. */
@@ -153,7 +155,7 @@ public final class Vivaldi {
         for (int i = 0; i < direction.length; i++) {
             direction[i] = own.at(i) + direction[i] * force;
         }
-        return Coordinate.of(direction, error, own.adjustment(), height);
+        return new Coordinate(direction, error, own.adjustment(), height);
     }
 
     /** Those in the same place part in a direction left to chance. */

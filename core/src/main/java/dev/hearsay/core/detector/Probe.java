@@ -1,6 +1,7 @@
 package dev.hearsay.core.detector;
 
 import dev.hearsay.core.membership.Member;
+import org.jspecify.annotations.Nullable;
 
 /** A probe in flight: one dialogue with one member, from the ping to an answer or to the end of its time. */
 final class Probe {
@@ -17,6 +18,9 @@ final class Probe {
     private final Member target;
     private final int number;
     private final Reason reason;
+
+    /** The next younger probe in flight; kept by {@link Probes}. */
+    @Nullable Probe next;
 
     private long begun;
     private long due;

@@ -3,9 +3,7 @@ package dev.hearsay.core.detector;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
 import dev.hearsay.core.Counters.Counter;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +15,8 @@ final class Probes {
      */
     static final int MAX_DOUBTS = 32;
 
-    /** Oldest first. There is usually one or none, so a search is cheaper than a map. */
-    private final List<Probe> inFlight = new ArrayList<>();
+    /** The oldest, which leads to the others. There is usually one or none, so a search is cheaper than a map. */
+    private @Nullable Probe first;
 
     private final Counters counters;
     private int doubts;
@@ -42,15 +40,30 @@ final class Probes {
         } else {
             counters.count(Counter.PROBES);
         }
-        inFlight.add(probe);
+        Probe last = before(null);
+        if (last == null) {
+            first = probe;
+        } else {
+            last.next = probe;
+        }
         return true;
+    }
+
+    /** The one that began before that probe, or the last for null; null if there is none. */
+    @SuppressWarnings("ReferenceEquality") // Each probe is one object.
+    private @Nullable Probe before(@Nullable Probe probe) {
+        Probe before = null;
+        for (Probe each = first; each != null && each != probe; each = each.next) {
+            before = each;
+        }
+        return before;
     }
 
     /** The probe whose ping had that number; null if it has ended, or was none of ours. */
     @Nullable Probe find(int number) {
-        for (int i = 0; i < inFlight.size(); i++) {
-            if (inFlight.get(i).number() == number) {
-                return inFlight.get(i);
+        for (Probe probe = first; probe != null; probe = probe.next) {
+            if (probe.number() == number) {
+                return probe;
             }
         }
         return null;
@@ -59,8 +72,16 @@ final class Probes {
     /** Takes the probe with that number out; null if there is none. */
     @Nullable Probe end(int number) {
         Probe probe = find(number);
-        inFlight.remove(probe);
-        if (probe != null && probe.reason() != Probe.Reason.ROUND) {
+        if (probe == null) {
+            return null;
+        }
+        Probe before = before(probe);
+        if (before == null) {
+            first = probe.next;
+        } else {
+            before.next = probe.next;
+        }
+        if (probe.reason() != Probe.Reason.ROUND) {
             doubts--;
         }
         return probe;
@@ -68,7 +89,7 @@ final class Probes {
 
     /** The oldest probe of a member at that address whose helpers have not been asked yet; null if there is none. */
     @Nullable Probe unaskedAt(Address address) {
-        for (Probe probe : inFlight) {
+        for (Probe probe = first; probe != null; probe = probe.next) {
             boolean asks = probe.reason() != Probe.Reason.REMINDER && !probe.helpersAsked();
             if (asks && probe.target().address().equals(address)) {
                 return probe;
@@ -80,7 +101,7 @@ final class Probes {
     /** The names of the members whose turn it was, and who still have time to answer; the caller's own. */
     Set<String> turns() {
         Set<String> names = new HashSet<>();
-        for (Probe probe : inFlight) {
+        for (Probe probe = first; probe != null; probe = probe.next) {
             if (probe.reason() == Probe.Reason.ROUND) {
                 names.add(probe.target().name());
             }
@@ -90,7 +111,7 @@ final class Probes {
 
     /** A reminder is a single ping. It must not take the place of the last probe before a verdict, which follows within its time. */
     private boolean redundant(Probe next) {
-        for (Probe probe : inFlight) {
+        for (Probe probe = first; probe != null; probe = probe.next) {
             boolean asThorough = probe.reason() == Probe.Reason.DOUBT || probe.reason() == next.reason();
             if (asThorough && probe.target().name().equals(next.target().name())) {
                 return true;

@@ -37,7 +37,8 @@ public record NodeContext(
 
     /** Whether the member is this node. */
     public boolean isSelf(Member member) {
-        return member.name().equals(name);
+        // Strings keep their hashes, so most answers need not read the letters.
+        return member.name().hashCode() == name.hashCode() && member.name().equals(name);
     }
 
     /** Longest message that fits into a packet beside the smallest of others: bytes, with the layers there are at this moment. */

@@ -1,32 +1,35 @@
 package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Address;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the zones of a {@link MemberTable}, whatever the members are stored in: subclasses only exchange two of them. */
 public abstract class ZonedMemberTable implements MemberTable {
-    private static final int ZONES = 3;
+    private static final int LIVE = 0;
+    private static final int FAILED = 1;
+    private static final int LEFT = 2;
 
-    /** Where each zone ends; the last is the size. */
-    private final int[] ends = new int[ZONES];
+    // Where each zone ends.
+    private int liveEnd;
+    private int failedEnd;
+    private int size;
 
     /** Exchanges the members at two indexes, whatever their zones. */
     protected abstract void exchange(int first, int second);
 
     @Override
     public final int size() {
-        return ends[ZONES - 1];
+        return size;
     }
 
     @Override
     public final int live() {
-        return ends[0];
+        return liveEnd;
     }
 
     @Override
     public final int failed() {
-        return ends[1] - ends[0];
+        return failedEnd - liveEnd;
     }
 
     /** Looks at one member after the other. A subclass may know a faster way. */
@@ -51,13 +54,15 @@ public abstract class ZonedMemberTable implements MemberTable {
 
     /** A member has been stored at the index {@code size()}: takes it in, and moves it to its zone. */
     protected final void entered(MemberState state) {
-        ends[ZONES - 1]++;
+        size++;
         moved(size() - 1, MemberState.LEFT, state);
     }
 
     /** The table was empty, and that many live members have been stored from index 0: takes them in. */
     protected final void filled(int live) {
-        Arrays.fill(ends, live);
+        liveEnd = live;
+        failedEnd = live;
+        size = live;
     }
 
     /** The member at the index has changed its state: moves it to its zone. Returns where it stands now. */
@@ -65,12 +70,12 @@ public abstract class ZonedMemberTable implements MemberTable {
         int at = index;
         int to = zone(after);
         for (int zone = zone(before); zone > to; zone--) {
-            int first = ends[zone - 1]++;
+            int first = zone == LEFT ? failedEnd++ : liveEnd++;
             exchange(at, first);
             at = first;
         }
         for (int zone = zone(before); zone < to; zone++) {
-            int last = --ends[zone];
+            int last = zone == LIVE ? --liveEnd : --failedEnd;
             exchange(at, last);
             at = last;
         }
@@ -81,21 +86,21 @@ public abstract class ZonedMemberTable implements MemberTable {
     protected final void leaves(int index, MemberState state) {
         int at = moved(index, state, MemberState.LEFT);
         exchange(at, size() - 1);
-        ends[ZONES - 1]--;
+        size--;
     }
 
     private int zoneAt(int index) {
         if (index < 0 || index >= size()) {
             throw new IndexOutOfBoundsException("index " + index + " of " + size() + " members");
         }
-        return index < ends[0] ? 0 : index < ends[1] ? 1 : 2;
+        return index < liveEnd ? LIVE : index < failedEnd ? FAILED : LEFT;
     }
 
     private static int zone(MemberState state) {
         return switch (state) {
-            case ALIVE, SUSPECT -> 0;
-            case DEAD -> 1;
-            case LEFT -> 2;
+            case ALIVE, SUSPECT -> LIVE;
+            case DEAD -> FAILED;
+            case LEFT -> LEFT;
         };
     }
 }

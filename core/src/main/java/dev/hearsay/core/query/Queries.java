@@ -161,8 +161,11 @@ public final class Queries {
 
     /** After each input: ends the queries for which only those are missing who have gone. */
     public void afterInput(Outbox out) {
+        if (open.isEmpty()) {
+            return;
+        }
         long gone = table.gone() + membership.restarts().count();
-        if (open.isEmpty() || gone == goneBefore) {
+        if (gone == goneBefore) {
             return;
         }
         goneBefore = gone;

@@ -3,6 +3,7 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.SlotIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.SlotIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

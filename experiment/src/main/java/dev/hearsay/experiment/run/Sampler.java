@@ -1,6 +1,6 @@
 package dev.hearsay.experiment.run;
 
-import dev.hearsay.core.Vitals;
+import dev.hearsay.core.Node;
 import dev.hearsay.experiment.run.Metric.Unit;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
@@ -87,12 +87,12 @@ final class Sampler {
                 continue;
             }
             up++;
-            Vitals vitals = node.core().vitals();
-            believed += node.members().live();
-            suspicions += vitals.suspicions();
-            queue += vitals.queuedUpdates();
-            worstQueue = Math.max(worstQueue, vitals.queuedUpdates());
-            worstHealth = Math.max(worstHealth, vitals.health());
+            Node core = node.core();
+            believed += core.members().live();
+            suspicions += core.suspected();
+            queue += core.queuedUpdates();
+            worstQueue = Math.max(worstQueue, core.queuedUpdates());
+            worstHealth = Math.max(worstHealth, core.healthScore());
         }
         int among = Math.max(1, up);
         add("members-up", up);

@@ -1,43 +1,51 @@
-package dev.hearsay.core.state;
+package dev.hearsay.core;
 
 /**
- * Finds the slots of a {@link StateTable} by well-mixed tags of 32 bits, with linear probing. Several slots may have the same tag. A search
+ * Finds the slots of a table by well-mixed tags of 32 bits, with linear probing. Several slots may have the same tag. A search
  * mostly reads one cache line, and the garbage collector has no reference to follow.
  */
-final class SlotIndex {
+public final class SlotIndex {
     /** In place of a cell. */
-    static final int NONE = -1;
+    public static final int NONE = -1;
 
     private static final int FIRST_CELLS = 4;
 
     /** A cell is two numbers: the tag, and the slot plus one. That is 0 in a free cell. */
     private int[] cells = new int[2 * FIRST_CELLS];
 
+    /** The length less one. Reading the array's own would wait for another cache line before each search. */
+    private int mask = cells.length - 1;
+
     private int size;
 
+    /** An empty index. */
+    public SlotIndex() {}
+
     /** The first cell with that tag, or {@link #NONE}. Cells are valid until the next change. */
-    int first(int tag) {
+    public int first(int tag) {
         return search(home(tag), tag);
     }
 
     /** The next cell with the tag of that one, or {@link #NONE}. */
-    int next(int cell) {
+    public int next(int cell) {
         return search(after(cell), cells[cell]);
     }
 
-    int slot(int cell) {
+    /** The slot that the cell stands for. */
+    public int slot(int cell) {
         return cells[cell + 1] - 1;
     }
 
-    void add(int tag, int slot) {
-        if (4 * ++size > cells.length) {
+    /** Enters a slot under its tag. */
+    public void add(int tag, int slot) {
+        if (4 * ++size > mask + 1) {
             grow();
         }
         place(tag, slot + 1);
     }
 
-    /** Closes the gap with later cells that a search would not reach otherwise. */
-    void remove(int tag, int slot) {
+    /** Takes a slot out, and closes the gap with later cells that a search would not reach otherwise. */
+    public void remove(int tag, int slot) {
         int gap = first(tag);
         while (gap != NONE && slot(gap) != slot) {
             gap = next(gap);
@@ -68,6 +76,7 @@ final class SlotIndex {
     private void grow() {
         int[] old = cells;
         cells = new int[2 * old.length];
+        mask = cells.length - 1;
         for (int at = 0; at < old.length; at += 2) {
             if (old[at + 1] != 0) {
                 place(old[at], old[at + 1]);
@@ -97,6 +106,6 @@ final class SlotIndex {
     }
 
     private int wrap(int cell) {
-        return cell & (cells.length - 1);
+        return cell & mask;
     }
 }
