@@ -2,42 +2,78 @@ package dev.hearsay.core.event;
 
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.SlotIndex;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The events of one Lamport time, with their totals, so that forgetting them needs no look at each. A member fires at most one event at each
- * time, and most buckets have a few. So a search through an array of hashes is cheaper than a set.
+ * time, and most buckets have a few. So a search through an array of hashes is cheaper than a set. Only a large bucket gets an index.
  */
 final class Bucket {
     /** What an event counts beside its name and payload. */
     static final int EVENT_COST = 32;
 
+    /** So many events are searched one by one. */
+    static final int FEW = 64;
+
     private final List<Message.UserEvent> events = new ArrayList<>(1);
     private long[] hashes = new long[1];
+    private @Nullable SlotIndex index;
     private long sum;
     private long bytes;
 
     /** Adds an event of this time; false if it is there. */
     boolean add(Message.UserEvent event) {
         long hash = hash(event);
-        int size = events.size();
-        for (int i = 0; i < size; i++) {
-            if (hashes[i] == hash && same(events.get(i), event)) {
-                return false;
-            }
+        if (contains(event, hash)) {
+            return false;
         }
+        int size = events.size();
         if (size == hashes.length) {
             hashes = Arrays.copyOf(hashes, 4 * size);
         }
         hashes[size] = hash;
+        if (size >= FEW) {
+            index(size);
+        }
         // Whether to coalesce is not told in push/pulls: it makes no other event of it.
         events.add(
                 event.coalesce() ? new Message.UserEvent(event.time(), event.name(), event.payload(), false) : event);
         sum += hash;
         bytes += EVENT_COST + event.name().length() + event.payload().length();
         return true;
+    }
+
+    private boolean contains(Message.UserEvent event, long hash) {
+        SlotIndex byHash = index;
+        if (byHash == null) {
+            for (int i = 0; i < events.size(); i++) {
+                if (hashes[i] == hash && same(events.get(i), event)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+        for (int cell = byHash.first((int) hash); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
+            if (same(events.get(byHash.slot(cell)), event)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Enters the event with that number, and the first time all before it. */
+    private void index(int last) {
+        int first = index == null ? 0 : last;
+        if (index == null) {
+            index = new SlotIndex();
+        }
+        for (int i = first; i <= last; i++) {
+            index.add((int) hashes[i], i);
+        }
     }
 
     /** In the order in which they came. */
