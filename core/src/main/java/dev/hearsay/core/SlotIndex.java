@@ -26,6 +26,11 @@ public final class SlotIndex {
         return search(home(tag), tag);
     }
 
+    /** Reads the cell where a search for that tag begins, and returns a number that means nothing. It takes no branch. */
+    public int prefetch(int tag) {
+        return cells[home(tag)];
+    }
+
     /** The next cell with the tag of that one, or {@link #NONE}. */
     public int next(int cell) {
         return search(after(cell), cells[cell]);

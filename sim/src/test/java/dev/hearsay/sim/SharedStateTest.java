@@ -169,6 +169,24 @@ class SharedStateTest {
     }
 
     @Test
+    void what_a_busy_writer_has_gathered_in_a_pause_is_mailed_and_nobody_has_to_ask() {
+        // On links of varying speed, an announcement can overtake the mail.
+        Simulation sim = Simulation.of(20)
+                .warm()
+                .network(Network.fixed(Duration.ofMillis(1)))
+                .delegates(node -> with(StateConfig.DEFAULTS))
+                .start();
+        for (int i = 0; i < 200; i++) {
+            write(sim, 0, put("key" + i, "v"));
+        }
+        sim.run(Duration.ofMillis(50));
+        for (SimNode node : sim.nodes()) {
+            assertEquals(200, node.core().state().entries().size(), node.name());
+        }
+        assertEquals(0, count(sim, Counter.STATE_WANTED));
+    }
+
+    @Test
     void every_mode_reaches_everybody_in_spite_of_loss() {
         for (StateConfig.Mode mode : StateConfig.Mode.values()) {
             Simulation sim = Simulation.of(50)

@@ -36,6 +36,11 @@ public final class TokenBucket {
         return open(now) ? 0 : (long) (-saved * NANOS_PER_SECOND / perSecond) + 1;
     }
 
+    /** Whether at least half of it is saved up. */
+    public boolean halfFull(long now) {
+        return open(now) && 2 * saved >= perSecond;
+    }
+
     /** Whether it is full: nothing has been spent for a while. */
     public boolean full(long now) {
         return open(now) && saved >= perSecond;

@@ -54,12 +54,12 @@ final class FutureStamps {
 
     /** Whether this has given way here, and still has to: it is ahead, or seems not to be because this node's clock is. */
     boolean givesWay(Entry entry, long now) {
-        return gaveWay.contains(entry.hash()) && (isAhead(entry, now) || others.mayBeAhead(now));
+        return !gaveWay.isEmpty() && gaveWay.contains(entry.hash()) && (isAhead(entry, now) || others.mayBeAhead(now));
     }
 
     /** Whether this had given way, and has been taken again: says so once. */
     boolean isBack(Entry entry) {
-        return gaveWay.remove(entry.hash());
+        return !gaveWay.isEmpty() && gaveWay.remove(entry.hash());
     }
 
     /** Whether this version can be given up: this node's clock is right, and others can have something later for it. */

@@ -5,11 +5,11 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Peers.Ability;
 import dev.hearsay.core.membership.Sampling;
+import dev.hearsay.core.membership.SummedTable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -23,13 +23,19 @@ final class Partners {
     private static final int FEW = 64;
 
     private final String self;
-    private final MemberTable table;
+    private final SummedTable table;
     private final Peers peers;
     private final Prng random;
     private final long bytesPerSecond;
 
     /** Of members that were sent something a moment ago. Looked up only. */
     private final Map<String, TokenBucket> budgets = new LinkedHashMap<>();
+
+    /** The others in the order of {@link #successors}, while the table has that sum and so many live members. */
+    private List<Member> circle = List.of();
+
+    private long circleSum;
+    private int circleLive;
 
     Partners(NodeContext node, long bytesPerSecond) {
         this.self = node.name();
@@ -46,6 +52,15 @@ final class Partners {
 
     /** Up to so many of those, who follow this node in the circle of names. It looks at all, so it is for small pools. */
     List<Member> successors(int count) {
+        if (circleSum != table.sum() || circleLive != table.live()) {
+            circleLive = table.live();
+            circleSum = table.sum();
+            circle = circle();
+        }
+        return circle.subList(0, Math.min(count, circle.size()));
+    }
+
+    private List<Member> circle() {
         List<Member> all = new ArrayList<>();
         for (int i = 0; i < table.live(); i++) {
             if (stays(table.at(i))) {
@@ -54,7 +69,7 @@ final class Partners {
         }
         all.sort(Comparator.comparing((Member member) -> member.name().compareTo(self) < 0)
                 .thenComparing(Member::name));
-        return all.subList(0, Math.min(count, all.size()));
+        return all;
     }
 
     private boolean stays(Member member) {

@@ -89,7 +89,9 @@ final class RequestedEntries {
 
     /** It has come, or is not awaited any more. */
     void remove(long hash) {
-        byHash.remove(hash);
+        if (!byHash.isEmpty()) {
+            byHash.remove(hash);
+        }
     }
 
     /** Asks for these: in a packet, or if they do not fit into one, over a stream. */

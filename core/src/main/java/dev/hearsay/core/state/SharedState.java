@@ -206,7 +206,9 @@ public final class SharedState {
             return;
         }
         spreading.spread(entry, hops, now, out);
-        put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
+        if (entry.id().kind() == StateKind.FACT) {
+            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
+        }
     }
 
     /** A packet about shared state. */
@@ -246,6 +248,7 @@ public final class SharedState {
     }
 
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
+        table.prefetch(news.entries());
         for (StateFrame.Pushed pushed : news.entries()) {
             receive(from, pushed.entry(), pushed.hops(), now, out);
         }

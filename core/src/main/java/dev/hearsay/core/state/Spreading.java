@@ -33,6 +33,9 @@ final class Spreading {
     /** More would spend the writer's budget on copies that others can pass on. */
     private static final int MAIL_PACKETS = 4;
 
+    /** After a pause, while half of the budget is saved up. Without mail all would have to ask for each entry, just when they are behind. */
+    private static final int BACKLOG_MAIL_PACKETS = 12;
+
     private final StateConfig config;
     private final StateTable table;
     private final Partners partners;
@@ -214,12 +217,13 @@ final class Spreading {
     private boolean mail(List<HotEntry> news, long now, Outbox out) {
         PacketFiller filler = sending.filler();
         int room = sending.room();
+        int most = sending.budget().halfFull(now) ? BACKLOG_MAIL_PACKETS : MAIL_PACKETS;
         for (HotEntry each : news) {
             // A large entry would only be announced, and all would fetch it from here.
             if (each.own && each.rounds() == 0 && each.bytes(sending) <= room) {
                 filler.push(each.entry, StateFrame.Pushed.MAILED, each.bytes(sending), each);
             }
-            if (filler.packets().size() > MAIL_PACKETS) {
+            if (filler.packets().size() > most) {
                 return false;
             }
         }

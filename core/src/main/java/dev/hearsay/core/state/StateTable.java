@@ -6,6 +6,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -29,6 +30,11 @@ final class StateTable {
 
     private static final int SLACK = 1024;
 
+    /** A smaller table stays in the processor's cache. */
+    private static final int CACHED_ENTRIES = 256;
+
+    private static final int RECENT_HASHES = 4096;
+
     private final long seed;
     private final List<@Nullable Entry> slots = new ArrayList<>();
     private final Deque<Integer> free = new ArrayDeque<>(0);
@@ -42,6 +48,20 @@ final class StateTable {
             new PriorityQueue<>(Comparator.comparingLong(Entry::over).thenComparing(Entry::id));
 
     private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
+
+    /** The hash of each slot's entry, so that a search by hash need not visit the entry. */
+    private long[] hashes = new long[0];
+
+    /** Some hashes that came last and are still here, by their lowest bits; 0 for none. Each new entry is announced several times. */
+    private long[] recent = new long[1];
+
+    /** The slot that a search by id has found last, or -1. Merging one entry asks for its id several times. */
+    private int lastFound = -1;
+
+    /** Keeps the compiler from dropping the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
+
     private long sum;
     private long bytes;
     private int live;
@@ -52,7 +72,7 @@ final class StateTable {
     }
 
     @Nullable Entry find(EntryId id) {
-        int slot = slotOf(id, tag(id));
+        int slot = slotOf(id);
         return slot < 0 ? null : at(slot);
     }
 
@@ -62,16 +82,53 @@ final class StateTable {
     }
 
     boolean contains(long hash) {
-        return slotOf(hash) >= 0;
+        return (hash != 0 && recent[recentAt(hash)] == hash) || slotOf(hash) >= 0;
+    }
+
+    private int recentAt(long hash) {
+        return (int) hash & (recent.length - 1);
     }
 
     /** Visits the hashes of all entries, in no order. */
     void forEachHash(LongConsumer action) {
-        for (Entry entry : slots) {
-            if (entry != null) {
-                action.accept(entry.hash());
+        for (int slot = 0; slot < slots.size(); slot++) {
+            if (slots.get(slot) != null) {
+                action.accept(hashes[slot]);
             }
         }
+    }
+
+    /**
+     * Reads the memory that merging these entries will need; changes nothing. One look-up waits for ten cache misses in turn. Step by step
+     * for a whole packet, the processor waits for many at once (group prefetching: Chen et al., ICDE 2004).
+     */
+    void prefetch(List<StateFrame.Pushed> news) {
+        if (news.size() < 2 || size() < CACHED_ENTRIES) {
+            return;
+        }
+        int read = 0;
+        int[] found = new int[news.size()];
+        for (int i = 0; i < found.length; i++) {
+            found[i] = tag(news.get(i).entry().id());
+        }
+        for (int i = 0; i < found.length; i++) {
+            read += byId.prefetch(found[i])
+                    + byHash.prefetch(tag(news.get(i).entry().hash()));
+        }
+        int known = 0;
+        for (int i = 0; i < found.length; i++) {
+            int cell = byId.first(found[i]);
+            if (cell != SlotIndex.NONE) {
+                found[known++] = byId.slot(cell);
+            }
+        }
+        for (int i = 0; i < known; i++) {
+            read += byHash.prefetch(tag(hashes[found[i]])) + (int) at(found[i]).stamp();
+        }
+        for (int i = 0; i < known; i++) {
+            read += at(found[i]).bytes();
+        }
+        prefetched = read;
     }
 
     /** All entries by id; read only. */
@@ -81,17 +138,18 @@ final class StateTable {
 
     /** Puts an entry in the place of another with its id, if there was one. */
     Event.StateChanged put(Entry entry) {
-        int tag = tag(entry.id());
-        int slot = slotOf(entry.id(), tag);
+        int slot = slotOf(entry.id());
         Entry before = slot < 0 ? null : at(slot);
         if (before == null) {
             slot = freeSlot();
-            byId.add(tag, slot);
+            byId.add(tag(entry.id()), slot);
             sorted.put(entry.id(), slot);
         } else {
             forget(before, slot);
         }
         slots.set(slot, entry);
+        hashes[slot] = entry.hash();
+        recent[recentAt(entry.hash())] = entry.hash();
         byHash.add(tag(entry.hash()), slot);
         sketch.onAdded(entry.hash());
         sum += entry.hash();
@@ -106,12 +164,12 @@ final class StateTable {
 
     /** Drops an entry that is here. */
     Event.StateChanged remove(Entry entry) {
-        int tag = tag(entry.id());
-        int slot = slotOf(entry.id(), tag);
+        int slot = slotOf(entry.id());
         Entry gone = at(slot);
+        lastFound = -1;
         slots.set(slot, null);
         free.push(slot);
-        byId.remove(tag, slot);
+        byId.remove(tag(gone.id()), slot);
         sorted.remove(gone.id());
         forget(gone, slot);
         return new Event.StateChanged(gone, null, slot);
@@ -120,6 +178,12 @@ final class StateTable {
     private int freeSlot() {
         if (!free.isEmpty()) {
             return free.pop();
+        }
+        if (slots.size() == hashes.length) {
+            hashes = Arrays.copyOf(hashes, 2 * hashes.length + 1);
+        }
+        if (slots.size() == CACHED_ENTRIES) {
+            recent = new long[RECENT_HASHES];
         }
         slots.add(null);
         return slots.size() - 1;
@@ -130,10 +194,15 @@ final class StateTable {
     }
 
     /** Negative if there is none. */
-    private int slotOf(EntryId id, int tag) {
-        for (int cell = byId.first(tag); cell != SlotIndex.NONE; cell = byId.next(cell)) {
+    @SuppressWarnings("ReferenceEquality") // A shortcut: the index finds an equal id.
+    private int slotOf(EntryId id) {
+        if (lastFound >= 0 && at(lastFound).id() == id) {
+            return lastFound;
+        }
+        for (int cell = byId.first(tag(id)); cell != SlotIndex.NONE; cell = byId.next(cell)) {
             if (at(byId.slot(cell)).id().equals(id)) {
-                return byId.slot(cell);
+                lastFound = byId.slot(cell);
+                return lastFound;
             }
         }
         return -1;
@@ -142,7 +211,7 @@ final class StateTable {
     /** Likewise. */
     private int slotOf(long hash) {
         for (int cell = byHash.first(tag(hash)); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
-            if (at(byHash.slot(cell)).hash() == hash) {
+            if (hashes[byHash.slot(cell)] == hash) {
                 return byHash.slot(cell);
             }
         }
@@ -160,6 +229,9 @@ final class StateTable {
 
     private void forget(Entry entry, int slot) {
         byHash.remove(tag(entry.hash()), slot);
+        if (recent[recentAt(entry.hash())] == entry.hash()) {
+            recent[recentAt(entry.hash())] = 0;
+        }
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();

@@ -39,28 +39,44 @@ final class UnreplicatedWrites {
     /** By hash. */
     private final Map<Long, Written> entries = new LinkedHashMap<>();
 
+    /** A bit for each writer that was ever here. Most entries are other members', and need no search. */
+    private long writers;
+
     /** This node has written an entry in the place of another, at a time of its monotonic clock. */
     void wrote(@Nullable Entry before, Entry entry, long at, long wallMillis) {
         Written known = before == null ? null : entries.remove(before.hash());
         long after = before == null ? 0 : before.time();
-        entries.put(entry.hash(), new Written(entry, known == null ? after : known.after, at, wallMillis));
+        add(new Written(entry, known == null ? after : known.after, at, wallMillis));
     }
 
     /** An earlier process of this node has written an entry. */
     void left(Entry entry) {
-        entries.put(entry.hash(), new Written(entry, 0, UNKNOWN, 0));
+        add(new Written(entry, 0, UNKNOWN, 0));
+    }
+
+    private void add(Written written) {
+        writers |= bit(written.entry);
+        entries.put(written.entry.hash(), written);
+    }
+
+    private boolean mayContain(Entry entry) {
+        return (writers & bit(entry)) != 0;
+    }
+
+    private static long bit(Entry entry) {
+        return Long.rotateLeft(1, (int) (entry.writer() >>> Integer.SIZE));
     }
 
     /** Something took the place of that entry. */
     void replaced(@Nullable Entry before) {
-        if (before != null) {
+        if (before != null && mayContain(before)) {
             entries.remove(before.hash());
         }
     }
 
     /** Whether nobody else is known to have this. */
     boolean contains(Entry entry) {
-        return entries.containsKey(entry.hash());
+        return mayContain(entry) && entries.containsKey(entry.hash());
     }
 
     int size() {
@@ -100,7 +116,7 @@ final class UnreplicatedWrites {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
                 Written right = wrong.setRight(clock, latest);
                 entries.remove(wrong.entry.hash());
-                entries.put(right.entry.hash(), right);
+                add(right);
                 anew.add(right.entry);
             }
         }

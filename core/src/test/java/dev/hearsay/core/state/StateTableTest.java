@@ -50,7 +50,31 @@ class StateTableTest {
             for (Entry each : all) {
                 assertSame(expected.get(each.id()), table.find(each.id()));
                 assertSame(each.equals(expected.get(each.id())) ? each : null, table.find(each.hash()));
+                assertEquals(each.equals(expected.get(each.id())), table.contains(each.hash()));
             }
+        }
+    }
+
+    @Property(tries = 10)
+    void a_large_table_knows_only_the_last_version_of_each_id_whatever_it_prefetches(@ForAll long seed) {
+        Random random = new Random(seed);
+        StateTable table = new StateTable(seed);
+        Map<EntryId, Entry> expected = new HashMap<>();
+        List<StateFrame.Pushed> all = new ArrayList<>();
+        for (int step = 1; step <= 3_000; step++) {
+            EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + random.nextInt(1_000)));
+            Entry entry = Entry.of(id, step, 1, 0, Bytes.EMPTY);
+            all.add(new StateFrame.Pushed(entry, 0));
+            table.prefetch(all.subList(Math.max(0, step - 10), step));
+            if (expected.containsKey(id) && random.nextInt(3) == 0) {
+                table.remove(expected.remove(id));
+            } else {
+                assertSame(expected.put(id, entry), table.put(entry).before());
+            }
+        }
+        for (StateFrame.Pushed each : all) {
+            Entry entry = each.entry();
+            assertEquals(entry.equals(expected.get(entry.id())), table.contains(entry.hash()));
         }
     }
 

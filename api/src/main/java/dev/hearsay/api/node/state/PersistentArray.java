@@ -3,21 +3,30 @@ package dev.hearsay.api.node.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable array that grows on demand. It is a tree with {@value #WIDTH} children a node, and a change copies one path. The vector of
- * PCollections is a binary tree, whose paths are four times as long.
+ * An array that grows on demand, and whose snapshots cost nothing. It is a tree with {@value #WIDTH} children a node. The first change
+ * after a snapshot copies its path, and further changes share the copies (Clojure's transients). The vector of PCollections is a binary
+ * tree, and copies a path four times as long for each change.
+ *
+ * <p>One thread changes it. Any thread may read a snapshot that was handed over safely.
  */
 final class PersistentArray<E> {
     private static final int BITS = 4;
     private static final int WIDTH = 1 << BITS;
 
-    private final @Nullable Object[] root;
+    /** Behind its children, a node has the {@link #edition} that made it. */
+    private static final int MADE_BY = WIDTH;
+
+    private @Nullable Object[] root;
 
     /** By so many bits an index is shifted to give its child of the root. */
-    private final int shift;
+    private int shift;
+
+    /** Marks the nodes that no snapshot has. */
+    private Object edition = new Object();
 
     /** An array of nulls. */
     PersistentArray() {
-        this(new Object[WIDTH], 0);
+        this(new Object[WIDTH + 1], 0);
     }
 
     private PersistentArray(@Nullable Object[] root, int shift) {
@@ -26,7 +35,7 @@ final class PersistentArray<E> {
     }
 
     /** The element at an index of 0 or more; null if none was set. */
-    @SuppressWarnings("unchecked") // Only with() fills the leaves.
+    @SuppressWarnings("unchecked") // Only set() fills the leaves.
     @Nullable E get(int index) {
         Object node = index >>> shift < WIDTH ? root : null;
         for (int level = shift; level >= 0 && node != null; level -= BITS) {
@@ -35,23 +44,38 @@ final class PersistentArray<E> {
         return (E) node;
     }
 
-    /** The same array with another element at an index of 0 or more. */
-    PersistentArray<E> with(int index, @Nullable E element) {
-        if (index >>> shift >= WIDTH) {
-            Object[] above = new Object[WIDTH];
+    /** Replaces the element at an index of 0 or more. */
+    void set(int index, @Nullable E element) {
+        while (index >>> shift >= WIDTH) {
+            @Nullable Object[] above = own(null);
             above[0] = root;
-            return new PersistentArray<E>(above, shift + BITS).with(index, element);
+            root = above;
+            shift += BITS;
         }
-        @Nullable Object[] copy = root.clone();
-        @Nullable Object[] node = copy;
+        root = own(root);
+        @Nullable Object[] node = root;
         for (int level = shift; level > 0; level -= BITS) {
-            Object[] shared = (Object[]) node[child(index, level)];
-            Object[] own = shared == null ? new Object[WIDTH] : shared.clone();
-            node[child(index, level)] = own;
-            node = own;
+            @Nullable Object[] below = own((Object[]) node[child(index, level)]);
+            node[child(index, level)] = below;
+            node = below;
         }
         node[child(index, 0)] = element;
-        return new PersistentArray<>(copy, shift);
+    }
+
+    /** The array as it is; later changes do not show there. */
+    PersistentArray<E> snapshot() {
+        edition = new Object();
+        return new PersistentArray<>(root, shift);
+    }
+
+    /** The node itself if it may be changed, else a copy that may. */
+    private @Nullable Object[] own(@Nullable Object @Nullable [] node) {
+        if (node != null && edition.equals(node[MADE_BY])) {
+            return node;
+        }
+        @Nullable Object[] copy = node == null ? new Object[WIDTH + 1] : node.clone();
+        copy[MADE_BY] = edition;
+        return copy;
     }
 
     private static int child(int index, int level) {

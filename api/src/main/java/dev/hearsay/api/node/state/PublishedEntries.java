@@ -18,10 +18,12 @@ public final class PublishedEntries {
     /** On the loop, like the next: with the changes of this turn. */
     private TreePMap<EntryId, Integer> sorted = TreePMap.empty();
 
-    private PersistentArray<Entry> entries = new PersistentArray<>();
+    private final PersistentArray<Entry> entries = new PersistentArray<>();
+
+    private NavigableMap<EntryId, Entry> current = view(entries);
 
     /** What others see. */
-    private volatile NavigableMap<EntryId, Entry> published = current();
+    private volatile NavigableMap<EntryId, Entry> published = view(entries.snapshot());
 
     /** On the loop: something has changed. */
     public void apply(Event.StateChanged change) {
@@ -29,21 +31,26 @@ public final class PublishedEntries {
         Entry after = change.after();
         if (before == null && after != null) {
             sorted = sorted.plus(after.id(), change.slot());
+            current = view(entries);
         } else if (before != null && after == null) {
             sorted = sorted.minus(before.id());
+            current = view(entries);
         }
-        entries = entries.with(change.slot(), after);
+        entries.set(change.slot(), after);
     }
 
-    /** On the loop: all entries, this turn's changes included. */
+    /** On the loop: all entries, this turn's changes included. Valid until the next change. */
     public NavigableMap<EntryId, Entry> current() {
-        PersistentArray<Entry> version = entries;
+        return current;
+    }
+
+    private NavigableMap<EntryId, Entry> view(PersistentArray<Entry> version) {
         return new SortedView<>(sorted, slot -> requireNonNull(version.get(slot)));
     }
 
     /** On the loop: lets others see what has changed. */
     public void publish() {
-        published = current();
+        published = view(entries.snapshot());
     }
 
     /** All entries, as of the end of the last turn. */
