@@ -34,6 +34,7 @@ final class TimingWheel {
     private final long[][] occupied = new long[LEVELS][WORDS];
     private final PriorityQueue<Occurrence> late = new PriorityQueue<>();
 
+    /** Of the occurrences that are being distributed. */
     private final long[] ticks = new long[128];
 
     // The occurrences of the current tick, sorted; those before `batchNext` have been taken.

@@ -99,8 +99,8 @@ final class StateTable {
     }
 
     /**
-     * Reads the memory that merging these entries will need; changes nothing. One look-up waits for ten cache misses in turn. Step by step
-     * for a whole packet, the processor waits for many at once (group prefetching: Chen et al., ICDE 2004).
+     * Reads the memory that merging these entries will need; changes nothing. One look-up waits for several cache misses in turn. Step by step
+     * for a whole packet, the processor waits for many at once (group prefetching).
      */
     void prefetch(List<StateFrame.Pushed> news) {
         if (news.size() < 2 || size() < CACHED_ENTRIES) {
