@@ -60,13 +60,13 @@ public record Vitals(
 
     static Vitals of(Node node) {
         return new Vitals(
-                node.health.score(),
+                node.healthScore(),
                 node.health.explain(),
                 node.detector.reach(),
-                node.dissemination.size(),
+                node.queuedUpdates(),
                 node.dissemination.events(),
                 node.dissemination.queries(),
-                node.suspicions.size(),
+                node.suspected(),
                 node.guards.size(),
                 node.coordinates.resets(),
                 node.intents.time(),

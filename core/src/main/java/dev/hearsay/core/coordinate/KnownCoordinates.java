@@ -1,6 +1,5 @@
 package dev.hearsay.core.coordinate;
 
-import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -60,10 +59,10 @@ final class KnownCoordinates {
             } else {
                 slot = oldest();
                 forgotten = names[slot];
-                index.remove(tag(forgotten), slot);
+                index.remove(LatencyFilter.hash(forgotten), slot);
             }
             names[slot] = member;
-            index.add(tag(member), slot);
+            index.add(LatencyFilter.hash(member), slot);
         }
         int at = slot * WIDTH;
         for (int i = 0; i < Coordinate.DIMENSIONS; i++) {
@@ -77,7 +76,7 @@ final class KnownCoordinates {
     }
 
     private int find(String member) {
-        for (int cell = index.first(tag(member)); cell != SlotIndex.NONE; cell = index.next(cell)) {
+        for (int cell = index.first(LatencyFilter.hash(member)); cell != SlotIndex.NONE; cell = index.next(cell)) {
             if (names[index.slot(cell)].equals(member)) {
                 return index.slot(cell);
             }
@@ -102,9 +101,5 @@ final class KnownCoordinates {
             }
         }
         return oldest;
-    }
-
-    private static int tag(String member) {
-        return (int) Prng.mix(member.hashCode());
     }
 }

@@ -64,7 +64,7 @@ final class LatencyFilter {
     }
 
     /** Names of neighbours differ in few bits: they are scrambled. */
-    private static int hash(String member) {
+    static int hash(String member) {
         return (int) Prng.mix(member.hashCode());
     }
 }

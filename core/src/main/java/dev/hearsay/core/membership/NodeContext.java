@@ -37,8 +37,7 @@ public record NodeContext(
 
     /** Whether the member is this node. */
     public boolean isSelf(Member member) {
-        // Strings keep their hashes, so most answers need not read the letters.
-        return member.name().hashCode() == name.hashCode() && member.name().equals(name);
+        return member.name().equals(name);
     }
 
     /** Longest message that fits into a packet beside the smallest of others: bytes, with the layers there are at this moment. */

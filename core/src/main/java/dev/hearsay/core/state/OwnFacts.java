@@ -81,8 +81,8 @@ final class OwnFacts {
 
     /** Somebody else has written in this member's name: an earlier incarnation, as a rule. What is to be written against that. */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
-        if (!foreign.id().collection().equals(self)
-                || foreign.id().kind() != StateKind.FACT
+        if (foreign.id().kind() != StateKind.FACT
+                || !foreign.id().collection().equals(self)
                 || foreign.writer() == replica
                 || !foreign.holds(mutator.wallMillis())) {
             return List.of();

@@ -206,9 +206,7 @@ public final class SharedState {
             return;
         }
         spreading.spread(entry, hops, now, out);
-        if (entry.id().kind() == StateKind.FACT) {
-            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
-        }
+        put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
     }
 
     /** A packet about shared state. */
