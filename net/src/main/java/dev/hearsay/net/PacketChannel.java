@@ -123,18 +123,18 @@ final class PacketChannel implements PacketSocket.Listener {
     }
 
     @Override
-    public void onPacket(byte[] packet, InetSocketAddress sender) {
+    public void onPacket(byte[] packet, int length, InetSocketAddress sender) {
         traffic.count(Traffic.Kind.PACKETS_IN);
-        traffic.add(Traffic.Kind.BYTES_IN, packet.length);
+        traffic.add(Traffic.Kind.BYTES_IN, length);
         Message message;
         try {
-            message = codec.decode(packet, 0, packet.length);
+            message = codec.decode(packet, 0, length);
         } catch (WireException e) {
             mismatch.onDropped("packet", sender, e, System.nanoTime());
             return;
         }
         Address from = Endpoints.toAddress(sender);
-        int answerBytes = codec.authenticated() ? Node.ANY_LENGTH : packet.length;
+        int answerBytes = codec.authenticated() ? Node.ANY_LENGTH : length;
         driver.input((node, now, out) -> node.onMessage(from, message, answerBytes, now, out));
     }
 

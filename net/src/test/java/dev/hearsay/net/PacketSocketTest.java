@@ -12,6 +12,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.BlockingQueue;
@@ -90,11 +91,11 @@ class PacketSocketTest implements PacketSocket.Listener {
     }
 
     @Override
-    public void onPacket(byte[] packet, InetSocketAddress from) {
-        if (packet.length == POISON.length) {
+    public void onPacket(byte[] packet, int length, InetSocketAddress from) {
+        if (length == POISON.length) {
             throw new IllegalStateException("poison");
         }
-        received.add(packet);
+        received.add(Arrays.copyOf(packet, length));
     }
 
     @Override

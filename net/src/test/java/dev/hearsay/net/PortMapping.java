@@ -11,6 +11,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -61,10 +62,10 @@ final class PortMapping implements AutoCloseable {
 
     private final class PassPackets implements PacketSocket.Listener {
         @Override
-        public void onPacket(byte[] packet, InetSocketAddress from) {
+        public void onPacket(byte[] packet, int length, InetSocketAddress from) {
             if (target != 0) {
                 packets.incrementAndGet(packet[0] & 0xFF);
-                udp.write(packet, Address.ipv4(127, 0, 0, 1, target));
+                udp.write(Arrays.copyOf(packet, length), Address.ipv4(127, 0, 0, 1, target));
             }
         }
 

@@ -186,6 +186,56 @@ class SharedStateTest {
         assertEquals(0, count(sim, Counter.STATE_WANTED));
     }
 
+    /** Four members write 8,000 times a second between them. */
+    private static void flood(Simulation sim, int seconds) {
+        for (int i = 0; i < seconds * 8_000; i++) {
+            write(sim, i % 4, put("key" + i % 1_000, "v" + i));
+            sim.run(Duration.ofNanos(125_000));
+        }
+    }
+
+    @Test
+    void in_a_flood_of_mail_members_compare_more_rarely_and_afterwards_at_once() {
+        Simulation sim = cluster(4, 1);
+        sim.loss(0.02);
+        flood(sim, 3);
+        long before = count(sim, Counter.STATE_EXCHANGES);
+        flood(sim, 10);
+        double each = (count(sim, Counter.STATE_EXCHANGES) - before) / 4.0;
+        assertTrue(each >= 2 && each <= 4, each + " exchanges in 10 s");
+        sim.loss(1);
+        write(sim, 0, put("unannounced", "v"));
+        sim.run(Duration.ofMillis(100));
+        sim.loss(0);
+        sim.runUntil(() -> equal(sim), Duration.ofSeconds(4));
+    }
+
+    @Test
+    void a_newcomer_does_not_wait_for_the_end_of_a_flood() {
+        Simulation sim = cluster(5, 1);
+        write(sim, 0, put("old", "v"));
+        sim.run(Duration.ofSeconds(2));
+        sim.crash(4);
+        sim.restart(4).join(4, 0);
+        assertNull(get(sim.node(4), "old"));
+        flood(sim, 2);
+        assertEquals(bytes("v"), get(sim.node(4), "old"));
+    }
+
+    @Test
+    void nobody_asks_for_a_mailed_version_that_it_had_and_that_was_replaced() {
+        Simulation sim = cluster(4, 1);
+        flood(sim, 1);
+        Entry replaced = sim.node(0).core().state().entries().firstEntry().getValue();
+        flood(sim, 1);
+        sim.run(Duration.ofSeconds(3));
+        long before = count(sim, Counter.STATE_WANTED);
+        Address late = sim.node(2).core().self().address();
+        StateFrame.News news = new StateFrame.News(List.of(), List.of(replaced.hash(), 1L), List.of());
+        sim.command(1, "late announcement", (core, now, out) -> core.state().onPacket(late, news, now, out));
+        assertEquals(before + 1, count(sim, Counter.STATE_WANTED));
+    }
+
     @Test
     void every_mode_reaches_everybody_in_spite_of_loss() {
         for (StateConfig.Mode mode : StateConfig.Mode.values()) {
@@ -387,7 +437,7 @@ class SharedStateTest {
         });
         sim.crash(4);
         sim.run(Duration.ofSeconds(1));
-        sim.restart(4);
+        sim.restart(4).join(4, 0);
         sim.join(4, 0);
         Duration took = sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
         assertTrue(took.toMillis() < 3000, took::toString);

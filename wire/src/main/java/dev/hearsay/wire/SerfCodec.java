@@ -43,6 +43,7 @@ final class SerfCodec {
     private final Fields fields;
     private final Fields inner;
     private final RepeatedText eventName = new RepeatedText();
+    private final RepeatedText collectionName = new RepeatedText();
 
     SerfCodec(RawReader in, Fields fields) {
         this.in = in;
@@ -194,7 +195,7 @@ final class SerfCodec {
             return readHeartbeats();
         }
         if (version == Kind.EXTENSION_VERSION && kind == Kind.EXTENSION_STATE) {
-            StateFrame frame = StateCodec.read(source, from + 2, to);
+            StateFrame frame = StateCodec.read(source, from + 2, to, collectionName);
             if (frame != null) {
                 return new Message.State(frame);
             }

@@ -246,9 +246,13 @@ final class StateCodec {
 
     // ---- reading
 
-    /** Reads a frame; null if its type is a later version's. */
-    static @Nullable StateFrame read(byte[] source, int from, int to) throws WireException {
-        StateReader in = new StateReader(source, from, to);
+    /**
+     * Reads a frame; null if its type is a later version's.
+     *
+     * @param names decodes the names of collections
+     */
+    static @Nullable StateFrame read(byte[] source, int from, int to, RepeatedText names) throws WireException {
+        StateReader in = new StateReader(source, from, to, names);
         return switch (in.octet()) {
             case NEWS -> new StateFrame.News(pushed(in), hashes(in), hashes(in));
             case WANT -> new StateFrame.Want(hashes(in));

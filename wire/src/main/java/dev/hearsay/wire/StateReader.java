@@ -10,10 +10,11 @@ final class StateReader {
 
     private final byte[] source;
     private final int to;
-    private final RepeatedText names = new RepeatedText();
+    private final RepeatedText names;
     private int at;
 
-    StateReader(byte[] source, int from, int to) {
+    StateReader(byte[] source, int from, int to, RepeatedText names) {
+        this.names = names;
         this.source = source;
         this.at = from;
         this.to = to;
@@ -76,9 +77,7 @@ final class StateReader {
 
     Bytes bytes(int most) throws WireException {
         int length = length(most);
-        Bytes bytes = Bytes.adopt(Arrays.copyOfRange(source, at, at + length));
-        at += length;
-        return bytes;
+        return take(length);
     }
 
     /** A name: not empty, without a zero. */
@@ -103,9 +102,12 @@ final class StateReader {
             throw new WireException(
                     DropReason.TOO_LONG, length + " bytes behind an entry of state: must be at most " + most);
         }
-        Bytes bytes = Bytes.adopt(Arrays.copyOfRange(source, at, end));
-        at = end;
-        return bytes;
+        return take(length);
+    }
+
+    private Bytes take(int length) {
+        at += length;
+        return length == 0 ? Bytes.EMPTY : Bytes.adopt(Arrays.copyOfRange(source, at - length, at));
     }
 
     private int length(int most) throws WireException {

@@ -65,10 +65,17 @@ public final class NodeSharedState implements State {
     private final List<Watched> watches = new CopyOnWriteArrayList<>();
     private final AtomicLong listenerDropped = new AtomicLong();
 
-    /** On the loop, like the next three: what watchers hear at the end of the turn. */
+    /** On the loop, like the fields below: what watchers hear at the end of the turn. */
     private final List<Told> said = new ArrayList<>();
 
+    @SuppressWarnings("NullAway.Init") // Since begin().
+    private SharedState core;
+
     private boolean changed;
+
+    /** The time of this turn's first change. */
+    private long turnMillis;
+
     private StateChanges changes = new StateChanges(0);
     private long replica;
     private long beganMillis;
@@ -95,6 +102,7 @@ public final class NodeSharedState implements State {
 
     /** The node begins. */
     public void begin(SharedState state, long now, Outbox out) {
+        core = state;
         replica = state.replica();
         changes = new StateChanges(replica);
         beganMillis = cluster.driver.wallMillis();
@@ -132,10 +140,13 @@ public final class NodeSharedState implements State {
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
             if (!watches.isEmpty()) {
-                changes.tell(change, entries.current(), each -> said.add(new StateDelivery.Changed(each)));
+                changes.tell(change, entries(), each -> said.add(new StateDelivery.Changed(each)));
             }
             entries.apply(change);
-            changed = true;
+            if (!changed) {
+                changed = true;
+                turnMillis = cluster.driver.wallMillis();
+            }
             if (begun) {
                 keep(change);
             }
@@ -163,7 +174,7 @@ public final class NodeSharedState implements State {
             log.warn(
                     "node '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
                     cluster.name(),
-                    ClockLog.wrong(what, entries.current(), cluster.driver.wallMillis()),
+                    ClockLog.wrong(what, entries(), cluster.driver.wallMillis()),
                     StateKind.text(id.kind()),
                     id.collection(),
                     quarantineLines.takeHeldBack());
@@ -179,7 +190,7 @@ public final class NodeSharedState implements State {
         if (after != null && after.writer() != replica) {
             long written = HybridClock.millis(after.time());
             if (written >= beganMillis) {
-                delays.count(cluster.driver.wallMillis() - written);
+                delays.count(turnMillis - written);
             }
         }
     }
@@ -193,7 +204,8 @@ public final class NodeSharedState implements State {
     public void endTurn() {
         if (changed) {
             changed = false;
-            entries.publish();
+            entries.publish(core.slots());
+            delays.publish();
         }
         if (!said.isEmpty()) {
             for (Watched watch : watches) {
@@ -205,7 +217,7 @@ public final class NodeSharedState implements State {
 
     /** All entries, with the changes of this turn. */
     NavigableMap<EntryId, Entry> entries() {
-        return entries.current();
+        return core.entries();
     }
 
     // ---- on any thread

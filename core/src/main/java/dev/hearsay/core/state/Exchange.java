@@ -144,6 +144,9 @@ final class Exchange {
         out.schedule(config.exchangeNanos() - fifth / 2 + random.delayBelow(fifth), new Timer.StateExchangeTick());
         tombstones.advance(now, out);
         OpenExchange running = open;
+        if (running == null && pace.yields(spreading.mailed(), now)) {
+            return;
+        }
         if (running != null && now - running.since < patience(running)) {
             return;
         }
@@ -385,6 +388,7 @@ final class Exchange {
     /** Everything has come: what the other side has not got, and has not been given meanwhile, goes there. */
     private void give(OpenExchange running, long now, Outbox out) {
         open = null;
+        pace.onCaughtUp();
         if (merging.refusals() == running.refusals) {
             tombstones.caughtUp(running.stamp, running.theirs, now, out);
         }

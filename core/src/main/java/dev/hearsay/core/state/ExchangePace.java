@@ -7,6 +7,12 @@ package dev.hearsay.core.state;
  * ends them.
  */
 final class ExchangePace {
+    /** More entries a second by mail are a flood. */
+    private static final int FLOOD_RATE = 4096;
+
+    /** The pause between exchanges in a flood. */
+    private static final int FLOOD_INTERVALS = 4;
+
     private final StateTable table;
     private final TombstoneCollector tombstones;
     private final long interval;
@@ -19,6 +25,14 @@ final class ExchangePace {
 
     private long hintedUntil;
     private long begunAt;
+
+    /** How many entries had been mailed, and when, as {@link #yields} was asked last. */
+    private long mail;
+
+    private long mailAt;
+
+    /** Whether any exchange has come to its end. A newcomer's must not wait. */
+    private boolean caughtUp;
 
     /** From the beginning of the last exchange to the next; 0 while there is a reason to compare. */
     private long pause;
@@ -43,6 +57,7 @@ final class ExchangePace {
 
     void start(long now) {
         hintedUntil = now;
+        mailAt = now;
         begunAt = now;
     }
 
@@ -56,6 +71,19 @@ final class ExchangePace {
             pause = 0;
         }
         return equal && pause > interval && (!used || now - begunAt < pause);
+    }
+
+    /**
+     * Whether to leave this tick's exchange out because of a flood of mail. It would find mostly what is on its way. Fetching that puts a busy
+     * node further behind, which makes the next difference larger.
+     *
+     * @param allMail entries that have ever come or gone by mail
+     */
+    boolean yields(long allMail, long now) {
+        boolean flood = allMail - mail > FLOOD_RATE * ((now - mailAt) / 1e9);
+        mail = allMail;
+        mailAt = now;
+        return flood && caughtUp && now - begunAt < Math.min(FLOOD_INTERVALS * interval, tombstones.longestPause());
     }
 
     /** An ack has that sum. Returns whether to compare with its sender at once, which is only to end a pause. */
@@ -85,8 +113,14 @@ final class ExchangePace {
         equal = false;
     }
 
+    /** That exchange has fetched what was missing. */
+    void onCaughtUp() {
+        caughtUp = true;
+    }
+
     /** That exchange has found no difference. */
     void onEqual() {
+        caughtUp = true;
         equal = true;
         if (pushes) {
             pause = Math.min(Math.max(interval, 2 * pause), tombstones.longestPause());

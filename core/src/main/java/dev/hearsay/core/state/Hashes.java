@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.RandomAccess;
+import java.util.function.LongPredicate;
 
 /** A list of hashes without an object for each. Through {@link List} it is read-only. */
 public final class Hashes extends AbstractList<Long> implements RandomAccess {
@@ -40,6 +41,27 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
             hashes = Arrays.copyOf(hashes, Math.max(FIRST_ROOM, 2 * size));
         }
         hashes[size++] = hash;
+    }
+
+    /** Empties the list and keeps its room. */
+    void reset() {
+        size = 0;
+    }
+
+    /** A copy of a part. */
+    Hashes slice(int from, int to) {
+        return new Hashes(Arrays.copyOfRange(hashes, from, Math.min(to, size)));
+    }
+
+    /** Drops the hashes that fail the test. */
+    void retain(LongPredicate test) {
+        int kept = 0;
+        for (int i = 0; i < size; i++) {
+            if (test.test(hashes[i])) {
+                hashes[kept++] = hashes[i];
+            }
+        }
+        size = kept;
     }
 
     /** As {@link #get}, without a box. */

@@ -152,8 +152,7 @@ final class HotQueue {
         }
     }
 
-    /** Tells no more of any version of that entry. */
-    void remove(EntryId id) {
+    private void remove(EntryId id) {
         HotEntry hot = byId.remove(id);
         if (hot != null) {
             drop(hot);

@@ -3,6 +3,7 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,11 @@ final class OtherClocks {
     /** By member, the last heard at the end: what its clock showed when this machine's monotonic one would have shown zero. */
     private final Map<String, Long> shown = new LinkedHashMap<>();
 
+    /** Among those, if there are any. */
+    private long least;
+
+    private long greatest;
+
     /** See {@link HybridClock#steps}. */
     private int steps;
 
@@ -51,6 +57,8 @@ final class OtherClocks {
         if (shown.size() > KEPT) {
             shown.remove(shown.keySet().iterator().next());
         }
+        least = Collections.min(shown.values());
+        greatest = Collections.max(shown.values());
     }
 
     /**
@@ -96,12 +104,7 @@ final class OtherClocks {
     /** The usual case, which is asked about at each write and each tick, needs no median. */
     private boolean allClose(long now) {
         long here = shownHere(now);
-        for (long there : shown.values()) {
-            if (here - there > skewMillis || here - there < -skewMillis) {
-                return false;
-            }
-        }
-        return true;
+        return shown.isEmpty() || (here - least <= skewMillis && here - greatest >= -skewMillis);
     }
 
     private long shownHere(long now) {

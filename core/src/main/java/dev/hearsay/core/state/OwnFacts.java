@@ -79,10 +79,9 @@ final class OwnFacts {
         return told && due ? all(mutator) : List.of();
     }
 
-    /** Somebody else has written in this member's name: an earlier incarnation, as a rule. What is to be written against that. */
+    /** A fact has come. What to write against it, if somebody else wrote it in this member's name: an earlier incarnation, as a rule. */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
-        if (foreign.id().kind() != StateKind.FACT
-                || !foreign.id().collection().equals(self)
+        if (!foreign.id().collection().equals(self)
                 || foreign.writer() == replica
                 || !foreign.holds(mutator.wallMillis())) {
             return List.of();

@@ -24,9 +24,13 @@ final class PacketFiller {
     /** One packet, and what it tells of. */
     static final class Packet {
         private final List<StateFrame.Pushed> entries = new ArrayList<>();
-        private final Hashes announced = new Hashes();
+        private final Hashes announced;
         private final Hashes large = new Hashes();
         private final List<HotEntry> told = new ArrayList<>();
+
+        private Packet(Hashes announced) {
+            this.announced = announced;
+        }
 
         /** What it says. Ask only when the filling is over. */
         StateFrame.News news() {
@@ -59,14 +63,18 @@ final class PacketFiller {
         (bytes > most ? packet.large : packet.announced).append(entry.hash());
     }
 
-    /** Announces an entry that is known to fit into a packet. */
-    void announce(long hash) {
-        packet(Sending.HASH, null).announced.append(hash);
+    /** Announces, in packets of their own, entries that are known to fit into a packet. */
+    void announceAll(Hashes hashes) {
+        int each = Math.max(1, room / Sending.HASH);
+        for (int from = 0; from < hashes.size(); from += each) {
+            packets.add(new Packet(hashes.slice(from, from + each)));
+            left = 0;
+        }
     }
 
     private Packet packet(int bytes, @Nullable HotEntry told) {
         if (packets.isEmpty() || left < bytes) {
-            packets.add(new Packet());
+            packets.add(new Packet(new Hashes()));
             left = room;
         }
         left -= bytes;

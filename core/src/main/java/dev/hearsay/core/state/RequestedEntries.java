@@ -36,6 +36,9 @@ final class RequestedEntries {
     private static final class Awaited {
         final List<Address> others = new ArrayList<>();
 
+        /** When it was asked for first. */
+        final long since;
+
         /** Whether it was asked for over a stream. */
         boolean large;
 
@@ -50,12 +53,19 @@ final class RequestedEntries {
             this.patience = patience;
             this.asked = asked;
             this.large = large;
+            this.since = askedAt;
             this.askedAt = askedAt;
         }
     }
 
     /** After how long to ask again, in nanoseconds. */
     private final long patience;
+
+    /**
+     * After how long to leave an entry to the exchanges, in nanoseconds. What an overload leaves here was mostly replaced meanwhile, and would keep
+     * out new requests for a minute.
+     */
+    private final long lifetime;
 
     /** Counts entries that are asked for over a stream because no packet brought them. */
     private final TokenBucket fallbacks = new TokenBucket(MOST_OVER_STREAMS);
@@ -66,6 +76,7 @@ final class RequestedEntries {
 
     RequestedEntries(StateContext context, Sending sending) {
         this.patience = ROUNDS * context.config().roundNanos();
+        this.lifetime = Math.max(2 * context.config().exchangeNanos(), patience << (MOST_OTHERS + 2));
         this.counters = context.counters();
         this.sending = sending;
     }
@@ -120,6 +131,13 @@ final class RequestedEntries {
         while (all.hasNext()) {
             Map.Entry<Long, Awaited> next = all.next();
             Awaited awaited = next.getValue();
+            if (now - awaited.since >= lifetime) {
+                all.remove();
+                continue;
+            }
+            if (now - awaited.since < patience * stretch) {
+                break; // The rest is younger still.
+            }
             if (now - awaited.askedAt < awaited.patience * stretch) {
                 continue;
             }

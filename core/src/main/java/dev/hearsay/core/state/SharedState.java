@@ -14,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One node's part in the shared state: routes what comes to the components, and writes. */
@@ -206,7 +207,9 @@ public final class SharedState {
             return;
         }
         spreading.spread(entry, hops, now, out);
-        put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
+        if (entry.id().kind() == StateKind.FACT) {
+            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
+        }
     }
 
     /** A packet about shared state. */
@@ -346,6 +349,11 @@ public final class SharedState {
     /** All entries by id, for {@link Views}; read only, valid until the next input. */
     public NavigableMap<EntryId, Entry> entries() {
         return table.entries();
+    }
+
+    /** The entry of each {@linkplain Event.StateChanged#slot slot} at this moment. It costs no copy, never changes, and any thread may read it. */
+    public IntFunction<Entry> slots() {
+        return table.snapshot();
     }
 
     /** The time of day here, in milliseconds since 1970. */

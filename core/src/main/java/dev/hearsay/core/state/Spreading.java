@@ -10,7 +10,6 @@ import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.HotQueue.HotEntry;
 import dev.hearsay.core.state.StateConfig.Mode;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -47,7 +46,12 @@ final class Spreading {
     private final HotQueue hot = new HotQueue();
 
     /** Entries that have come by mail since the last round. One announcement is all that they need, so they stay out of the queue. */
-    private Hashes receipts = new Hashes();
+    private final Hashes receipts = new Hashes();
+
+    /** The least stamp among them. */
+    private long leastReceipt;
+
+    private final RecentMail recentMail = new RecentMail();
 
     /** The timer that counts; those with other numbers are stale. */
     private int number;
@@ -98,6 +102,11 @@ final class Spreading {
         return hot.size() + receipts.size();
     }
 
+    /** How many entries have come or gone by mail so far. */
+    long mailed() {
+        return recentMail.count();
+    }
+
     /** Whether this version is being told of: an exchange need not care for it. */
     boolean tells(Entry entry) {
         return hot.holds(entry);
@@ -110,8 +119,9 @@ final class Spreading {
         }
         recent = size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
         if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MOST) {
-            hot.remove(entry.id());
+            leastReceipt = receipts.isEmpty() ? entry.stamp() : Math.min(leastReceipt, entry.stamp());
             receipts.append(entry.hash());
+            recentMail.add(entry.hash());
         } else if (hot.add(new HotEntry(entry, hops, hops == 0 && entry.writer() == replica))) {
             counters.count(Counter.STATE_HOT_DROPPED);
         }
@@ -153,7 +163,10 @@ final class Spreading {
         waiting = false;
         requested.askAgain(now, out);
         if (size() > 0) {
-            announceReceipts(now, out);
+            if (!receipts.isEmpty()) {
+                dropReplaced();
+                announceReceipts(now, out);
+            }
             round(now, out);
         }
         if (hot.size() > 0 || requested.size() > 0) {
@@ -189,18 +202,20 @@ final class Spreading {
         hot.removeIf(each -> each.rounds() >= config.rounds());
     }
 
+    /** Mail may have replaced what waits here. One look before the round costs less than a search for each entry that comes. */
+    private void dropReplaced() {
+        hot.removeIf(each -> !table.keptSince(each.entry.stamp()) && !table.contains(each.entry.hash()));
+        if (!table.keptSince(leastReceipt)) {
+            receipts.retain(table::contains);
+        }
+    }
+
     /** One round to random members would miss one in seventy. With successors, each member has its own few informants. */
     private void announceReceipts(long now, Outbox out) {
         PacketFiller filler = sending.filler();
-        for (int i = 0; i < receipts.size(); i++) {
-            if (table.contains(receipts.at(i))) {
-                filler.announce(receipts.at(i));
-            }
-        }
-        receipts = new Hashes();
-        if (!filler.packets().isEmpty()) {
-            send(filler, partners.successors(config.fanout()), now, out);
-        }
+        filler.announceAll(receipts);
+        receipts.reset();
+        send(filler, partners.successors(config.fanout()), now, out);
     }
 
     private boolean mails() {
@@ -236,8 +251,15 @@ final class Spreading {
             }
         }
         send(filler, partners.pick(Gossip.MAIL), now, out);
-        // Not those that the budget has held back.
-        filler.packets().forEach(packet -> packet.told().forEach(each -> each.mailed = each.rounds() > 0));
+        for (PacketFiller.Packet packet : filler.packets()) {
+            for (HotEntry each : packet.told()) {
+                // Not those that the budget has held back.
+                if (!each.mailed && each.rounds() > 0) {
+                    each.mailed = true;
+                    recentMail.add(each.entry.hash());
+                }
+            }
+        }
         return true;
     }
 
@@ -257,11 +279,11 @@ final class Spreading {
 
     /** Somebody has entries, by their hashes: those that are new here are asked for. */
     void onAnnounced(Address from, Hashes hashes, boolean large, long now, Outbox out) {
-        List<Long> missing = new ArrayList<>();
+        Hashes missing = new Hashes();
         for (int i = 0; i < hashes.size(); i++) {
             long hash = hashes.at(i);
-            if (!table.contains(hash) && requested.add(hash, from, large, now)) {
-                missing.add(hash);
+            if (!recentMail.contains(hash) && !table.contains(hash) && requested.add(hash, from, large, now)) {
+                missing.append(hash);
             }
         }
         requested.ask(from, missing, large, out);

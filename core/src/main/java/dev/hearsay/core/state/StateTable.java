@@ -5,8 +5,6 @@ import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -15,6 +13,7 @@ import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * The entries that a node keeps, of each id the greatest it has heard of; with a sum over all hashes and a {@link Sketch} that follow its
  * changes, so that comparing with another node costs the same for any number of entries.
  *
- * <p>An id keeps one slot of a list for as long as it is here. So a new version of an entry changes neither the order nor the index of ids.
+ * <p>An id keeps one slot of an array for as long as it is here. So a new version of an entry changes neither the order nor the index of ids.
  */
 final class StateTable {
     /** Cells that are kept up from the start; more are made when they are asked for. A packet holds about as many. */
@@ -33,10 +32,8 @@ final class StateTable {
     /** A smaller table stays in the processor's cache. */
     private static final int CACHED_ENTRIES = 256;
 
-    private static final int RECENT_HASHES = 4096;
-
     private final long seed;
-    private final List<@Nullable Entry> slots = new ArrayList<>();
+    private final PersistentArray<Entry> slots = new PersistentArray<>();
     private final Deque<Integer> free = new ArrayDeque<>(0);
     private final SlotIndex byId = new SlotIndex();
     private final SlotIndex byHash = new SlotIndex();
@@ -49,18 +46,25 @@ final class StateTable {
 
     private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
 
-    /** The hash of each slot's entry, so that a search by hash need not visit the entry. */
-    private long[] hashes = new long[0];
+    /** The entry that was found by its id or put last, and its slot. Merging one entry asks for its id several times. */
+    private @Nullable Entry lastFound;
 
-    /** Some hashes that came last and are still here, by their lowest bits; 0 for none. Each new entry is announced several times. */
-    private long[] recent = new long[1];
+    private int lastSlot;
 
-    /** The slot that a search by id has found last, or -1. Merging one entry asks for its id several times. */
-    private int lastFound = -1;
+    /** The collection whose name was hashed last. Decoded names are mostly one object. */
+    private @Nullable String lastCollection;
+
+    private long lastCollectionHash;
 
     /** Keeps the compiler from dropping the reads of {@link #prefetch}. */
     @SuppressWarnings("UnusedVariable")
     private int prefetched;
+
+    /** How many slots were ever given out. */
+    private int used;
+
+    /** The greatest stamp that was replaced or dropped. */
+    private long latestGone;
 
     private long sum;
     private long bytes;
@@ -71,31 +75,55 @@ final class StateTable {
         this.seed = seed;
     }
 
+    @SuppressWarnings("ReferenceEquality") // A shortcut: the index finds an equal id.
     @Nullable Entry find(EntryId id) {
-        int slot = slotOf(id);
-        return slot < 0 ? null : at(slot);
+        if (lastFound != null && lastFound.id() == id) {
+            return lastFound;
+        }
+        for (int cell = byId.first(tag(id)); cell != SlotIndex.NONE; cell = byId.next(cell)) {
+            Entry entry = at(byId.slot(cell));
+            if (entry.id().equals(id)) {
+                lastFound = entry;
+                lastSlot = byId.slot(cell);
+                return entry;
+            }
+        }
+        return null;
     }
 
     @Nullable Entry find(long hash) {
-        int slot = slotOf(hash);
-        return slot < 0 ? null : at(slot);
+        for (int cell = byHash.first(tag(hash)); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
+            Entry entry = at(byHash.slot(cell));
+            if (entry.hash() == hash) {
+                return entry;
+            }
+        }
+        return null;
     }
 
     boolean contains(long hash) {
-        return (hash != 0 && recent[recentAt(hash)] == hash) || slotOf(hash) >= 0;
+        return find(hash) != null;
     }
 
-    private int recentAt(long hash) {
-        return (int) hash & (recent.length - 1);
+    /** Whether every version that was put here with that stamp or a later one is still here. That spares a search for each. */
+    boolean keptSince(long stamp) {
+        return stamp > latestGone;
     }
 
     /** Visits the hashes of all entries, in no order. */
     void forEachHash(LongConsumer action) {
-        for (int slot = 0; slot < slots.size(); slot++) {
-            if (slots.get(slot) != null) {
-                action.accept(hashes[slot]);
+        for (int slot = 0; slot < used; slot++) {
+            Entry entry = slots.get(slot);
+            if (entry != null) {
+                action.accept(entry.hash());
             }
         }
+    }
+
+    /** The entry of each slot at this moment. It never changes, and any thread may read it. */
+    IntFunction<Entry> snapshot() {
+        PersistentArray<Entry> version = slots.snapshot();
+        return slot -> Objects.requireNonNull(version.get(slot));
     }
 
     /**
@@ -123,10 +151,17 @@ final class StateTable {
             }
         }
         for (int i = 0; i < known; i++) {
-            read += byHash.prefetch(tag(hashes[found[i]])) + (int) at(found[i]).stamp();
+            read += slots.prefetch(found[i]);
         }
+        Entry[] versions = new Entry[known];
         for (int i = 0; i < known; i++) {
-            read += at(found[i]).bytes();
+            versions[i] = at(found[i]);
+        }
+        for (Entry version : versions) {
+            read += byHash.prefetch(tag(version.hash())) + version.id().kind();
+        }
+        for (Entry version : versions) {
+            read += version.bytes();
         }
         prefetched = read;
     }
@@ -138,18 +173,17 @@ final class StateTable {
 
     /** Puts an entry in the place of another with its id, if there was one. */
     Event.StateChanged put(Entry entry) {
-        int slot = slotOf(entry.id());
-        Entry before = slot < 0 ? null : at(slot);
+        Entry before = find(entry.id());
+        int slot = before == null ? freeSlot() : lastSlot;
         if (before == null) {
-            slot = freeSlot();
             byId.add(tag(entry.id()), slot);
             sorted.put(entry.id(), slot);
         } else {
             forget(before, slot);
         }
         slots.set(slot, entry);
-        hashes[slot] = entry.hash();
-        recent[recentAt(entry.hash())] = entry.hash();
+        lastFound = entry;
+        lastSlot = slot;
         byHash.add(tag(entry.hash()), slot);
         sketch.onAdded(entry.hash());
         sum += entry.hash();
@@ -164,9 +198,9 @@ final class StateTable {
 
     /** Drops an entry that is here. */
     Event.StateChanged remove(Entry entry) {
-        int slot = slotOf(entry.id());
-        Entry gone = at(slot);
-        lastFound = -1;
+        Entry gone = Objects.requireNonNull(find(entry.id()));
+        int slot = lastSlot;
+        lastFound = null;
         slots.set(slot, null);
         free.push(slot);
         byId.remove(tag(gone.id()), slot);
@@ -176,51 +210,21 @@ final class StateTable {
     }
 
     private int freeSlot() {
-        if (!free.isEmpty()) {
-            return free.pop();
-        }
-        if (slots.size() == hashes.length) {
-            hashes = Arrays.copyOf(hashes, 2 * hashes.length + 1);
-        }
-        if (slots.size() == CACHED_ENTRIES) {
-            recent = new long[RECENT_HASHES];
-        }
-        slots.add(null);
-        return slots.size() - 1;
+        return free.isEmpty() ? used++ : free.pop();
     }
 
     private Entry at(int slot) {
         return Objects.requireNonNull(slots.get(slot));
     }
 
-    /** Negative if there is none. */
-    @SuppressWarnings("ReferenceEquality") // A shortcut: the index finds an equal id.
-    private int slotOf(EntryId id) {
-        if (lastFound >= 0 && at(lastFound).id() == id) {
-            return lastFound;
-        }
-        for (int cell = byId.first(tag(id)); cell != SlotIndex.NONE; cell = byId.next(cell)) {
-            if (at(byId.slot(cell)).id().equals(id)) {
-                lastFound = byId.slot(cell);
-                return lastFound;
-            }
-        }
-        return -1;
-    }
-
-    /** Likewise. */
-    private int slotOf(long hash) {
-        for (int cell = byHash.first(tag(hash)); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
-            if (hashes[byHash.slot(cell)] == hash) {
-                return byHash.slot(cell);
-            }
-        }
-        return -1;
-    }
-
     /** Not {@link EntryId#hashCode}: keys come from users, and that collides on demand. */
+    @SuppressWarnings("ReferenceEquality") // A shortcut: an equal name has the same hash.
     private int tag(EntryId id) {
-        return tag(Fnv.bytes(Fnv.text(Fnv.octet(seed, id.kind()), id.collection()), id.key()) ^ id.owner());
+        if (id.collection() != lastCollection) {
+            lastCollection = id.collection();
+            lastCollectionHash = Fnv.text(seed, lastCollection);
+        }
+        return (int) Prng.mix(Fnv.bytes(Fnv.octet(lastCollectionHash, id.kind()), id.key()) ^ id.owner());
     }
 
     private int tag(long hash) {
@@ -229,9 +233,7 @@ final class StateTable {
 
     private void forget(Entry entry, int slot) {
         byHash.remove(tag(entry.hash()), slot);
-        if (recent[recentAt(entry.hash())] == entry.hash()) {
-            recent[recentAt(entry.hash())] = 0;
-        }
+        latestGone = Math.max(latestGone, entry.stamp());
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();

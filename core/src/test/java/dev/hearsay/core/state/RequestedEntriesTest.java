@@ -1,6 +1,8 @@
 package dev.hearsay.core.state;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters;
@@ -66,6 +68,18 @@ class RequestedEntriesTest {
         }
         // Of 200: the burst of 24, and what 0.95 s add.
         assertEquals(47, counters.get(Counters.Counter.STATE_WANTED));
+    }
+
+    @Test
+    void what_an_overload_has_left_makes_room_after_two_exchanges() {
+        announce(0, RequestedEntries.MOST, FIRST, 0);
+        announce(0, RequestedEntries.MOST, SECOND, 0);
+        requested.askAgain(1_999 * MILLI, out);
+        assertFalse(requested.add(-1, FIRST, false, 1_999 * MILLI));
+        requested.askAgain(2_000 * MILLI, out);
+        assertTrue(requested.add(-1, FIRST, false, 2_000 * MILLI));
+        assertEquals(1, requested.size());
+        assertEquals(List.of(), packets);
     }
 
     private void announce(int first, int count, Address from, long now) {

@@ -6,16 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.SlotIndex;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -42,6 +41,7 @@ class StateTableTest {
                 Event.StateChanged change = table.put(entry);
                 slots.putIfAbsent(id, change.slot());
                 assertEquals(new Event.StateChanged(before, entry, slots.get(id)), change);
+                assertTrue(table.keptSince(step));
                 assertTrue(change.slot() < KEYS, "slots are used again");
             }
             assertEquals(expected.size(), Set.copyOf(slots.values()).size());
@@ -51,6 +51,7 @@ class StateTableTest {
                 assertSame(expected.get(each.id()), table.find(each.id()));
                 assertSame(each.equals(expected.get(each.id())) ? each : null, table.find(each.hash()));
                 assertEquals(each.equals(expected.get(each.id())), table.contains(each.hash()));
+                assertTrue(table.contains(each.hash()) || !table.keptSince(each.stamp()));
             }
         }
     }
@@ -78,29 +79,30 @@ class StateTableTest {
         }
     }
 
-    @Property(tries = 100)
-    void its_index_keeps_apart_slots_whose_tags_collide(@ForAll long seed) {
+    @Property(tries = 3)
+    void each_snapshot_keeps_what_there_was_when_it_was_taken(@ForAll long seed) {
         Random random = new Random(seed);
-        SlotIndex index = new SlotIndex();
-        // Few tags, around the end of the array, where a search wraps.
-        int[] tags = random.ints(KEYS, -4, 4).toArray();
-        Set<Integer> there = new HashSet<>();
-        for (int step = 0; step < 200; step++) {
-            int slot = random.nextInt(KEYS);
-            if (there.add(slot)) {
-                index.add(tags[slot], slot);
+        StateTable table = new StateTable(seed);
+        Map<Integer, Entry> bySlot = new HashMap<>();
+        List<Map<Integer, Entry>> expected = new ArrayList<>();
+        List<IntFunction<Entry>> snapshots = new ArrayList<>();
+        for (int step = 1; step <= 30_000; step++) {
+            // Enough keys for an array of four levels.
+            EntryId id = EntryId.first(StateKind.MAP, "m" + step % 2, Bytes.of("k" + random.nextInt(4_000)));
+            Entry entry = Entry.of(id, step, 1, 0, Bytes.EMPTY);
+            if (table.find(id) != null && random.nextInt(3) == 0) {
+                bySlot.remove(table.remove(entry).slot());
             } else {
-                there.remove(slot);
-                index.remove(tags[slot], slot);
+                bySlot.put(table.put(entry).slot(), entry);
             }
-            Set<Integer> found = new HashSet<>();
-            for (int tag = -4; tag < 4; tag++) {
-                for (int cell = index.first(tag); cell != SlotIndex.NONE; cell = index.next(cell)) {
-                    assertEquals(tags[index.slot(cell)], tag);
-                    assertTrue(found.add(index.slot(cell)));
-                }
+            if (step % 1_000 == 0) {
+                snapshots.add(table.snapshot());
+                expected.add(Map.copyOf(bySlot));
             }
-            assertEquals(there, found);
+        }
+        for (int i = 0; i < snapshots.size(); i++) {
+            IntFunction<Entry> snapshot = snapshots.get(i);
+            expected.get(i).forEach((slot, entry) -> assertSame(entry, snapshot.apply(slot)));
         }
     }
 }

@@ -63,7 +63,8 @@ final class EpollPacketSocket extends SimpleChannelInboundHandler<DatagramPacket
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-        listener.onPacket(ByteBufUtil.getBytes(packet.content()), packet.sender());
+        byte[] bytes = ByteBufUtil.getBytes(packet.content());
+        listener.onPacket(bytes, bytes.length, packet.sender());
     }
 
     @Override

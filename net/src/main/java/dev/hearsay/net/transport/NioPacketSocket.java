@@ -32,6 +32,7 @@ final class NioPacketSocket implements PacketSocket, NioTask<DatagramChannel> {
     private final ByteBuffer buffer = BUFFER.get();
     private final Queue<Unsent> unsent = new ArrayDeque<>();
     private long unsentBytes;
+    private byte[] received = {};
 
     /** Whether the selector is to tell when the kernel has room again. */
     private boolean blocked;
@@ -123,9 +124,10 @@ final class NioPacketSocket implements PacketSocket, NioTask<DatagramChannel> {
                 if (from == null) {
                     return;
                 }
-                byte[] packet = new byte[buffer.position()];
-                buffer.get(0, packet);
-                listener.onPacket(packet, from);
+                int length = buffer.position();
+                received = received.length < length ? new byte[length] : received;
+                buffer.get(0, received, 0, length);
+                listener.onPacket(received, length, from);
             }
         } finally {
             listener.onBatchEnd();

@@ -15,8 +15,8 @@ public interface PacketSocket {
 
     /** Hears what happens, on the loop. */
     interface Listener {
-        /** A packet has arrived. The array is the listener's. */
-        void onPacket(byte[] packet, InetSocketAddress from);
+        /** A packet has arrived. It fills so much of the array, which is used again after this call. */
+        void onPacket(byte[] packet, int length, InetSocketAddress from);
 
         /** No more packets are read for the moment. */
         void onBatchEnd();

@@ -5,29 +5,48 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Counts how long writes took to come here, in buckets that grow by about the factor two. Thread-safe. */
+/** Counts how long writes took to come here, in buckets that grow by about the factor two. The loop counts, and any thread reads. */
 public final class DelayHistogram {
     private static final List<Long> BOUNDS =
             List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L, 2_000L, 5_000L, 10_000L, 20_000L, 60_000L);
 
-    private final long[] counts = new long[BOUNDS.size() + 1];
+    private static final long[] LIMITS =
+            BOUNDS.stream().mapToLong(Long::longValue).toArray();
+
+    /** On the loop, like the next: what was counted since {@link #publish}. A lock for each write would stall the loop's stores. */
+    private final int[] recent = new int[LIMITS.length + 1];
+
+    private long recentSum;
+
+    private final long[] counts = new long[recent.length];
     private long sum;
+
     /** Null after a write. An agent reads each second, and mostly finds no change. */
     private @Nullable Propagation snapshot;
 
-    /** A write has come; its writer's clock may be ahead. */
-    public synchronized void count(long millis) {
+    /** On the loop: a write has come; its writer's clock may be ahead. */
+    public void count(long millis) {
         long delay = Math.max(0, millis);
         int bucket = 0;
-        while (bucket < BOUNDS.size() && delay > BOUNDS.get(bucket)) {
+        while (bucket < LIMITS.length && delay > LIMITS[bucket]) {
             bucket++;
         }
-        counts[bucket]++;
-        sum += delay;
+        recent[bucket]++;
+        recentSum += delay;
+    }
+
+    /** On the loop: lets others see what was counted. */
+    public synchronized void publish() {
+        for (int bucket = 0; bucket < recent.length; bucket++) {
+            counts[bucket] += recent[bucket];
+            recent[bucket] = 0;
+        }
+        sum += recentSum;
+        recentSum = 0;
         snapshot = null;
     }
 
-    /** What was counted so far. */
+    /** What was published so far. */
     public synchronized Propagation snapshot() {
         if (snapshot == null) {
             snapshot = new Propagation(BOUNDS, Arrays.stream(counts).boxed().toList(), sum);

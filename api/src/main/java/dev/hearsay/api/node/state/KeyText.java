@@ -45,6 +45,9 @@ public final class KeyText {
      * @throws IllegalArgumentException if it has half a pair of surrogates that stands for no byte either
      */
     public static Bytes bytes(String key) {
+        if (!hasSurrogate(key)) {
+            return Bytes.of(key);
+        }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(key.length());
         int from = 0;
         for (int i = 0; i < key.length(); i++) {
@@ -67,8 +70,19 @@ public final class KeyText {
      * @throws IllegalArgumentException if it cannot be written in UTF-8: others would know it by another name
      */
     public static String name(String name) {
-        utf8("name", name);
+        if (hasSurrogate(name)) {
+            utf8("name", name);
+        }
         return name;
+    }
+
+    private static boolean hasSurrogate(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static byte[] utf8(String what, String text) {

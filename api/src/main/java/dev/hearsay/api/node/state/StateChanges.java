@@ -11,7 +11,6 @@ import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import java.time.Instant;
-import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Turns what happened to entries into what happened to the shared types: what an application would see in two reads. On the loop.
  */
 public final class StateChanges {
-    private static final List<StateType> TYPES = List.of(StateType.values());
+    private static final StateType[] TYPES = StateType.values();
 
     private final long replica;
 
@@ -33,7 +32,7 @@ public final class StateChanges {
     /**
      * Says what changes with that event.
      *
-     * @param entries as they were before it
+     * @param entries as they are after it
      */
     public void tell(Event.StateChanged event, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         Entry subject = event.after() != null ? event.after() : event.before();

@@ -15,6 +15,9 @@ class DelayHistogramTest {
         for (long millis : new long[] {-5, 0, 1, 2, 3, 60_000, 60_001}) {
             delays.count(millis);
         }
+        assertEquals(0, delays.snapshot().count(), "not before the end of the turn");
+        delays.publish();
+        delays.publish();
         Propagation all = delays.snapshot();
         assertEquals(7, all.count());
         assertEquals(all.boundsMillis().size() + 1, all.counts().size());
@@ -33,6 +36,7 @@ class DelayHistogramTest {
             delays.count(4);
         }
         delays.count(3_000);
+        delays.publish();
         assertEquals(Duration.ofMillis(5), delays.snapshot().quantile(0.5));
         assertEquals(Duration.ofMillis(5), delays.snapshot().quantile(0.99));
         assertEquals(Duration.ofSeconds(5), delays.snapshot().quantile(1));

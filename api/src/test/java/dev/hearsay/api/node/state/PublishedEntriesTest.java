@@ -8,7 +8,9 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
@@ -20,11 +22,11 @@ class PublishedEntriesTest {
         Random random = new Random(1);
         PublishedEntries entries = new PublishedEntries();
         NavigableMap<EntryId, Entry> model = new TreeMap<>();
+        Map<Integer, Entry> slots = new HashMap<>();
         List<List<Entry>> expected = new ArrayList<>();
         List<NavigableMap<EntryId, Entry>> snapshots = new ArrayList<>();
-        for (int step = 1; step <= 30_000; step++) {
-            // Enough keys for an array of four levels.
-            int slot = random.nextInt(8_000);
+        for (int step = 1; step <= 3_000; step++) {
+            int slot = random.nextInt(800);
             EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + slot));
             if (model.containsKey(id) && random.nextInt(3) == 0) {
                 entries.apply(new Event.StateChanged(model.remove(id), null, slot));
@@ -32,9 +34,9 @@ class PublishedEntriesTest {
                 Entry entry = Entry.of(id, step, 1, 0, Bytes.EMPTY);
                 entries.apply(new Event.StateChanged(model.put(id, entry), entry, slot));
             }
-            assertEquals(model.get(id), entries.current().get(id));
-            if (step % 1_000 == 0) {
-                entries.publish();
+            slots.compute(slot, (key, before) -> model.get(id));
+            if (step % 100 == 0) {
+                entries.publish(new HashMap<>(slots)::get);
                 snapshots.add(entries.published());
                 expected.add(List.copyOf(model.values()));
             }

@@ -41,12 +41,12 @@ class StateChangesTest {
 
     private List<String> apply(Event.StateChanged event) {
         told.clear();
-        changes.tell(event, entries, told::add);
         if (event.after() != null) {
             entries.put(event.after().id(), event.after());
         } else {
             entries.remove(event.before().id());
         }
+        changes.tell(event, entries, told::add);
         return told.stream()
                 .map(change -> text(change.key()) + ": " + text(change.before()) + " -> " + text(change.after())
                         + (change.own() ? " own" : ""))

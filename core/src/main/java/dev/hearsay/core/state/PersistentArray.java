@@ -1,11 +1,11 @@
-package dev.hearsay.api.node.state;
+package dev.hearsay.core.state;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An array that grows on demand, and whose snapshots cost nothing. It is a tree with {@value #WIDTH} children a node. The first change
- * after a snapshot copies its path, and further changes share the copies (Clojure's transients). The vector of PCollections is a binary
- * tree, and copies a path four times as long for each change.
+ * after a snapshot copies its path, and further changes share the copies (Clojure's transients).
  *
  * <p>One thread changes it. Any thread may read a snapshot that was handed over safely.
  */
@@ -44,6 +44,15 @@ final class PersistentArray<E> {
         return (E) node;
     }
 
+    /** Reads the leaf of an index that was set, but not the element. Returns a number that means nothing. */
+    int prefetch(int index) {
+        @Nullable Object[] node = root;
+        for (int level = shift; level > 0; level -= BITS) {
+            node = (Object[]) Objects.requireNonNull(node[child(index, level)]);
+        }
+        return node[MADE_BY] == edition ? 1 : 0;
+    }
+
     /** Replaces the element at an index of 0 or more. */
     void set(int index, @Nullable E element) {
         while (index >>> shift >= WIDTH) {
@@ -70,7 +79,7 @@ final class PersistentArray<E> {
 
     /** The node itself if it may be changed, else a copy that may. */
     private @Nullable Object[] own(@Nullable Object @Nullable [] node) {
-        if (node != null && edition.equals(node[MADE_BY])) {
+        if (node != null && node[MADE_BY] == edition) {
             return node;
         }
         @Nullable Object[] copy = node == null ? new Object[WIDTH + 1] : node.clone();

@@ -1,0 +1,57 @@
+package dev.hearsay.core.state;
+
+/**
+ * The hashes of the entries that came or went by mail last, in that order. Each is announced about six times afterwards, mostly in the
+ * same order. So a search tries the place behind the last hit first, and reads memory in sequence instead of all over the table's index.
+ *
+ * <p>It also knows versions that were replaced meanwhile. Asking for those would be in vain, and would burden members that are behind already.
+ */
+final class RecentMail {
+    /** How many are remembered. */
+    static final int KEPT = 1 << 13;
+
+    /** A ring. Empty until the first mail. */
+    private long[] hashes = new long[0];
+
+    /** By the lowest bits of a hash, where the last such hash stands. */
+    private char[] places = new char[0];
+
+    private long count;
+    private int lastHit;
+
+    void add(long hash) {
+        if (hashes.length == 0) {
+            hashes = new long[KEPT];
+            places = new char[KEPT];
+        }
+        int place = wrap((int) count++);
+        hashes[place] = hash;
+        places[wrap((int) hash)] = (char) place;
+    }
+
+    /** How many were ever added. */
+    long count() {
+        return count;
+    }
+
+    /** True only if it was added. It may miss one whose lowest bits a later hash has too. */
+    boolean contains(long hash) {
+        // Unused places hold 0.
+        if (hashes.length == 0 || hash == 0) {
+            return false;
+        }
+        int place = wrap(lastHit + 1);
+        if (hashes[place] != hash) {
+            place = places[wrap((int) hash)];
+        }
+        if (hashes[place] != hash) {
+            return false;
+        }
+        lastHit = place;
+        return true;
+    }
+
+    private static int wrap(int index) {
+        return index & (KEPT - 1);
+    }
+}
