@@ -144,9 +144,7 @@ final class Exchange {
         out.schedule(config.exchangeNanos() - fifth / 2 + random.delayBelow(fifth), new Timer.StateExchangeTick());
         tombstones.advance(now, out);
         OpenExchange running = open;
-        if (running == null && pace.yields(spreading.mailed(), now)) {
-            return;
-        }
+        boolean yields = pace.yields(spreading.mailed(), running != null, now);
         if (running != null && now - running.since < patience(running)) {
             return;
         }
@@ -157,6 +155,9 @@ final class Exchange {
         }
         if (running != null) {
             fail();
+        }
+        if (yields) {
+            return;
         }
         List<Member> one = partners.pick(1);
         if (!one.isEmpty()) {

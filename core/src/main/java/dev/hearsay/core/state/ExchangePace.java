@@ -26,6 +26,9 @@ final class ExchangePace {
     private long hintedUntil;
     private long begunAt;
 
+    /** When an exchange began or was seen open last. */
+    private long activeAt;
+
     /** How many entries had been mailed, and when, as {@link #yields} was asked last. */
     private long mail;
 
@@ -74,16 +77,18 @@ final class ExchangePace {
     }
 
     /**
-     * Whether to leave this tick's exchange out because of a flood of mail. It would find mostly what is on its way. Fetching that puts a busy
+     * Whether to begin no exchange at this tick because of a flood of mail. It would find mostly what is on its way. Fetching that puts a busy
      * node further behind, which makes the next difference larger.
      *
      * @param allMail entries that have ever come or gone by mail
+     * @param underWay whether the last exchange is still open: those of a node that is behind take seconds
      */
-    boolean yields(long allMail, long now) {
+    boolean yields(long allMail, boolean underWay, long now) {
+        activeAt = underWay ? now : activeAt;
         boolean flood = allMail - mail > FLOOD_RATE * ((now - mailAt) / 1e9);
         mail = allMail;
         mailAt = now;
-        return flood && caughtUp && now - begunAt < Math.min(FLOOD_INTERVALS * interval, tombstones.longestPause());
+        return flood && caughtUp && now - activeAt < Math.min(FLOOD_INTERVALS * interval, tombstones.longestPause());
     }
 
     /** An ack has that sum. Returns whether to compare with its sender at once, which is only to end a pause. */
@@ -109,6 +114,7 @@ final class ExchangePace {
     /** This node begins an exchange. */
     void onBegin(long now) {
         begunAt = now;
+        activeAt = now;
         comparedSum = table.sum();
         equal = false;
     }

@@ -7,8 +7,8 @@ package dev.hearsay.core.state;
  * <p>It also knows versions that were replaced meanwhile. Asking for those would be in vain, and would burden members that are behind already.
  */
 final class RecentMail {
-    /** How many are remembered. */
-    static final int KEPT = 1 << 13;
+    /** How many are remembered: about what a member takes in the second by which it can be behind before its socket overflows. */
+    static final int KEPT = 1 << 15;
 
     /** A ring. Empty until the first mail. */
     private long[] hashes = new long[0];
