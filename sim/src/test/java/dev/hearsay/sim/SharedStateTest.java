@@ -211,15 +211,12 @@ class SharedStateTest {
     }
 
     @Test
-    void a_newcomer_does_not_wait_for_the_end_of_a_flood() {
+    void a_member_that_has_never_caught_up_keeps_trying_in_a_flood() {
         Simulation sim = cluster(5, 1);
-        write(sim, 0, put("old", "v"));
-        sim.run(Duration.ofSeconds(2));
-        sim.crash(4);
-        sim.restart(4).join(4, 0);
-        assertNull(get(sim.node(4), "old"));
-        flood(sim, 2);
-        assertEquals(bytes("v"), get(sim.node(4), "old"));
+        // It hears the mail, but nobody hears its questions.
+        sim.cut(List.of(sim.node(4)), sim.nodes().subList(0, 4));
+        flood(sim, 3);
+        assertTrue(sim.node(4).core().counters().get(Counter.STATE_EXCHANGES) >= 3);
     }
 
     @Test
