@@ -176,10 +176,11 @@ class SharedStateTest {
                 .network(Network.fixed(Duration.ofMillis(1)))
                 .delegates(node -> with(StateConfig.DEFAULTS))
                 .start();
+        // Fifty packets.
         for (int i = 0; i < 200; i++) {
-            write(sim, 0, put("key" + i, "v"));
+            write(sim, 0, put("key" + i, "v".repeat(256)));
         }
-        sim.run(Duration.ofMillis(50));
+        sim.run(Duration.ofMillis(80));
         for (SimNode node : sim.nodes()) {
             assertEquals(200, node.core().state().entries().size(), node.name());
         }

@@ -32,7 +32,10 @@ final class Spreading {
     /** More would spend the writer's budget on copies that others can pass on. */
     private static final int MAIL_PACKETS = 4;
 
-    /** After a pause, while half of the budget is saved up. Without mail all would have to ask for each entry, just when they are behind. */
+    /**
+     * Packets of a backlog that are mailed in one round, while half of the budget is saved up; the rest waits. Without mail all would have to ask
+     * for each entry, just when they are behind.
+     */
     private static final int BACKLOG_MAIL_PACKETS = 12;
 
     private final StateConfig config;
@@ -185,13 +188,15 @@ final class Spreading {
         }
         List<HotEntry> news = hot.inTurn();
         boolean mailed = recent >= BUSY_ENTRIES && mails() && mail(news, now, out);
-        recent -= recent / config.rounds();
         PacketFiller filler = sending.filler();
         int young = switchHops();
         for (HotEntry each : news) {
+            if (mailed && (each.mailed || awaitsMail(each))) {
+                continue;
+            }
             if (pushes(each, young)) {
                 filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
-            } else if (!(mailed && each.mailed)) {
+            } else {
                 filler.announce(each.entry, each.bytes(sending), each);
             }
             if (filler.packets().size() > MOST_PACKETS) {
@@ -200,6 +205,10 @@ final class Spreading {
         }
         send(filler, members, now, out);
         hot.removeIf(each -> each.rounds() >= config.rounds());
+        // A backlog that began to go by mail keeps the pool busy.
+        if (!mailed || hot.backlog() == 0) {
+            recent -= recent / config.rounds();
+        }
     }
 
     /** Mail may have replaced what waits here. One look before the round costs less than a search for each entry that comes. */
@@ -223,22 +232,23 @@ final class Spreading {
     }
 
     /**
-     * Sends this node's new writes to all members, if they fit a few packets (direct mail: Demers et al. 1987). In a small, busy pool that is
-     * cheaper than having each member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce
-     * them once, to their successors, for members that this node does not reach.
+     * Sends this node's new writes to all members (direct mail: Demers et al. 1987). In a small, busy pool that is cheaper than having each
+     * member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce them once, to their
+     * successors, for members that this node does not reach.
      *
-     * @return false if there are none, or they do not fit
+     * @return false if there are none, or more than the budget can spare
      */
     private boolean mail(List<HotEntry> news, long now, Outbox out) {
         PacketFiller filler = sending.filler();
-        int room = sending.room();
-        int most = sending.budget().halfFull(now) ? BACKLOG_MAIL_PACKETS : MAIL_PACKETS;
+        boolean saved = sending.budget().halfFull(now);
         for (HotEntry each : news) {
-            // A large entry would only be announced, and all would fetch it from here.
-            if (each.own && each.rounds() == 0 && each.bytes(sending) <= room) {
+            if (awaitsMail(each)) {
                 filler.push(each.entry, StateFrame.Pushed.MAILED, each.bytes(sending), each);
             }
-            if (filler.packets().size() > most) {
+            if (saved && filler.packets().size() > BACKLOG_MAIL_PACKETS) {
+                break;
+            }
+            if (!saved && filler.packets().size() > MAIL_PACKETS) {
                 return false;
             }
         }
@@ -261,6 +271,11 @@ final class Spreading {
             }
         }
         return true;
+    }
+
+    /** A large entry would only be announced, and all would fetch it from here. */
+    private boolean awaitsMail(HotEntry each) {
+        return each.own && each.rounds() == 0 && each.bytes(sending) <= sending.room();
     }
 
     private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {

@@ -16,7 +16,7 @@ import java.time.Duration;
  * @param roundNanos from the second round on, how long after the one before; default 10 ms. The first comes after {@link
  *     dev.hearsay.core.Config#forwardDelayNanos()}
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100 bytes.
- *     Members whose acks show that they are in sync compare more rarely
+ *     Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
  * @param bytesPerSecond how many bytes of entries this node sends at most, all together; default 8 MiB
  * @param peerBytesPerSecond how many bytes of entries one member gets at most when it asks; default 4 MiB
  * @param maxEntries how many entries there may be, tombstones included; default 1,000,000
