@@ -170,17 +170,25 @@ class SharedStateTest {
 
     @Test
     void what_a_busy_writer_has_gathered_in_a_pause_is_mailed_and_nobody_has_to_ask() {
+        assertBacklogIsMailed("v", Duration.ofMillis(50));
+    }
+
+    @Test
+    void a_backlog_of_fifty_packets_is_mailed_over_several_rounds() {
+        assertBacklogIsMailed("v".repeat(256), Duration.ofMillis(80));
+    }
+
+    private static void assertBacklogIsMailed(String value, Duration within) {
         // On links of varying speed, an announcement can overtake the mail.
         Simulation sim = Simulation.of(20)
                 .warm()
                 .network(Network.fixed(Duration.ofMillis(1)))
                 .delegates(node -> with(StateConfig.DEFAULTS))
                 .start();
-        // Fifty packets.
         for (int i = 0; i < 200; i++) {
-            write(sim, 0, put("key" + i, "v".repeat(256)));
+            write(sim, 0, put("key" + i, value));
         }
-        sim.run(Duration.ofMillis(80));
+        sim.run(within);
         for (SimNode node : sim.nodes()) {
             assertEquals(200, node.core().state().entries().size(), node.name());
         }
@@ -196,7 +204,7 @@ class SharedStateTest {
     }
 
     @Test
-    void in_a_flood_of_mail_members_compare_more_rarely_and_afterwards_at_once() {
+    void in_a_flood_of_mail_members_compare_more_rarely_and_a_lost_write_is_repaired_afterwards() {
         Simulation sim = cluster(4, 1);
         sim.loss(0.02);
         flood(sim, 3);
@@ -435,7 +443,7 @@ class SharedStateTest {
         });
         sim.crash(4);
         sim.run(Duration.ofSeconds(1));
-        sim.restart(4).join(4, 0);
+        sim.restart(4);
         sim.join(4, 0);
         Duration took = sim.runUntil(() -> equal(sim), Duration.ofSeconds(10));
         assertTrue(took.toMillis() < 3000, took::toString);
