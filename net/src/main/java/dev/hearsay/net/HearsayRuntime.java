@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -45,6 +46,11 @@ public final class HearsayRuntime implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<Lane> lanes;
     private final AtomicInteger nextLane = new AtomicInteger();
+    private final AtomicInteger phasesTaken = new AtomicInteger();
+
+    /** Random, so that processes which start together do not probe together. */
+    private final long firstPhase = ThreadLocalRandom.current().nextInt();
+
     private final CallbackThreads callbacks;
     private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
@@ -163,6 +169,11 @@ public final class HearsayRuntime implements AutoCloseable {
     /** The lane for one more node, in turns. */
     Lane nextLane() {
         return lanes.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
+    }
+
+    /** When one more node is to probe. */
+    ProbePhase nextPhase(long periodNanos) {
+        return ProbePhase.of(phasesTaken.getAndIncrement(), firstPhase, periodNanos);
     }
 
     /** Where names are looked up: a lookup may block for seconds. */

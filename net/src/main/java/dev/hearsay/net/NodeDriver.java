@@ -120,7 +120,8 @@ final class NodeDriver implements NodeLoop, Outbox {
                 ApplicationState.above(settings));
         this.meter = new LoadMeter(resources.lane().gc()::total, System.nanoTime());
         this.pauses = resources.lane().pauses();
-        this.timers = new TimerQueue(node::isStale);
+        this.timers =
+                new TimerQueue(node::isStale, resources.runtime().nextPhase(settings.config.protocolPeriodNanos()));
         this.alarm = new Alarm(loop, this::onAlarm);
         this.channels = new ChannelContext(
                 this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(name), drops);

@@ -9,11 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The pending timers of one node, and when its loop has to wake up for them. A timer with slack waits for a wake-up that
- * comes anyway. A stale one causes none. Times are nanoseconds of one monotonic clock. Not thread-safe.
+ * comes anyway. A stale one causes none. The protocol period keeps to a {@link ProbePhase}. Times are nanoseconds of one
+ * monotonic clock. Not thread-safe.
  */
 final class TimerQueue {
+    /** @param asked when the node wanted it; differs from {@code due} for the protocol period only */
     private record Pending(
-            long due, long slack, long order, @Nullable Timer timer, Runnable action) implements Comparable<Pending> {
+            long due,
+            long asked,
+            long slack,
+            long order,
+            @Nullable Timer timer,
+            Runnable action) implements Comparable<Pending> {
         @Override
         public int compareTo(Pending other) {
             return due == other.due ? Long.compare(order, other.order) : Long.signum(due - other.due);
@@ -21,40 +28,42 @@ final class TimerQueue {
     }
 
     private final Predicate<Timer> stale;
+    private final ProbePhase phase;
     private final PriorityQueue<Pending> punctual = new PriorityQueue<>();
+
+    /** Apart from the others, so that a stale one cannot hide behind them and keep the node watching. */
+    private final PriorityQueue<Pending> judging = new PriorityQueue<>();
 
     /** Those with slack: one of each periodic kind. */
     private final List<Pending> lenient = new ArrayList<>();
 
     private long added;
-    private int judging;
 
-    TimerQueue(Predicate<Timer> stale) {
+    TimerQueue(Predicate<Timer> stale, ProbePhase phase) {
         this.stale = stale;
+        this.phase = phase;
     }
 
     /** Adds a timer of the core, and the action that fires it. */
     void add(Timer timer, long delay, long now, Runnable action) {
-        judging += timer instanceof Timer.Judging ? 1 : 0;
-        add(new Pending(now + delay, timer.slackNanos(delay), added++, timer, action));
+        long due = now + (timer instanceof Timer.ProtocolPeriod ? phase.align(delay, now) : delay);
+        add(new Pending(due, now + delay, timer.slackNanos(delay), added++, timer, action));
     }
 
     /** Adds work of the driver. */
     void add(long due, long slack, Runnable action) {
-        add(new Pending(due, slack, added++, null, action));
+        add(new Pending(due, due, slack, added++, null, action));
     }
 
     private void add(Pending pending) {
-        (pending.slack == 0 ? punctual : lenient).add(pending);
+        (pending.timer instanceof Timer.Judging ? judging : pending.slack == 0 ? punctual : lenient).add(pending);
     }
 
     /** How long the loop may sleep; negative if a timer is overdue. */
     long sleepNanos(long now) {
-        Pending first = punctual.peek();
-        while (first != null && first.timer != null && stale.test(first.timer)) {
-            takeFirst();
-            first = punctual.peek();
-        }
+        dropStale(punctual);
+        dropStale(judging);
+        Pending first = earlier().peek();
         long sleep = first == null ? Long.MAX_VALUE : first.due - now;
         for (int i = 0; i < lenient.size(); i++) {
             Pending each = lenient.get(i);
@@ -65,22 +74,43 @@ final class TimerQueue {
         return sleep;
     }
 
+    private void dropStale(PriorityQueue<Pending> queue) {
+        for (Pending first = queue.peek();
+                first != null && first.timer != null && stale.test(first.timer);
+                first = queue.peek()) {
+            queue.remove();
+        }
+    }
+
+    /** Of the two queues without slack, the one whose first timer is due first. */
+    private PriorityQueue<Pending> earlier() {
+        return judging.isEmpty() || (!punctual.isEmpty() && punctual.element().compareTo(judging.element()) < 0)
+                ? punctual
+                : judging;
+    }
+
     /** Whether a {@link Timer.Judging} is pending. */
     boolean judging() {
-        return judging > 0;
+        return !judging.isEmpty();
     }
 
     /** Runs what is due, the earliest first. What the actions add waits for the next call, so that packets are read between. */
     void runDue(long now) {
         long before = added;
         for (Pending next = takeDue(now, before); next != null; next = takeDue(now, before)) {
-            next.action.run();
+            if (next.asked - next.due > 0 && judging()) {
+                // An unanswered probe must have ended before the next begins.
+                add(new Pending(next.asked, next.asked, 0, next.order, next.timer, next.action));
+            } else {
+                next.action.run();
+            }
         }
     }
 
     /** The earliest that is due and was among the first so many added; null if there is none. */
     private @Nullable Pending takeDue(long now, long before) {
-        Pending first = punctual.peek();
+        PriorityQueue<Pending> queue = earlier();
+        Pending first = queue.peek();
         int lenientAt = -1;
         for (int i = 0; i < lenient.size(); i++) {
             if (first == null || lenient.get(i).compareTo(first) < 0) {
@@ -91,12 +121,6 @@ final class TimerQueue {
         if (first == null || first.due - now > 0 || first.order >= before) {
             return null;
         }
-        return lenientAt < 0 ? takeFirst() : lenient.remove(lenientAt);
-    }
-
-    private Pending takeFirst() {
-        Pending first = punctual.remove();
-        judging -= first.timer instanceof Timer.Judging ? 1 : 0;
-        return first;
+        return lenientAt < 0 ? queue.remove() : lenient.remove(lenientAt);
     }
 }

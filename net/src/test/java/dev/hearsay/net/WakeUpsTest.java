@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 class WakeUpsTest {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
+    private static final long PHASE = 250 * MILLI;
     private static final Address PEER = Address.of(new byte[] {10, 0, 0, 2}, 7946);
 
     private final Node node = new Node(
@@ -35,12 +36,16 @@ class WakeUpsTest {
             new DenseMemberTable(1),
             new MemberlistSizes(),
             1);
-    private final TimerQueue timers = new TimerQueue(node::isStale);
+    private final TimerQueue timers = new TimerQueue(node::isStale, new ProbePhase(PHASE, SECOND));
     private GcTime.Total collected = new GcTime.Total(0, 0);
     private final LoadMeter meter = new LoadMeter(() -> collected, 0);
     private final Queue<Message.Ping> pings = new ArrayDeque<>();
     private final Outbox out = new PingsAndTimers();
+    private final List<Timer> fired = new ArrayList<>();
     private long now;
+
+    /** By so much each sleep is too long. */
+    private long lateness;
 
     @Test
     void a_lone_node_wakes_up_once_a_period() {
@@ -53,6 +58,40 @@ class WakeUpsTest {
     void answered_probes_leave_no_timer_to_wake_up_for() {
         startWithPeer();
         assertEquals(60, wakeUps(60, true));
+    }
+
+    @Test
+    void a_node_that_always_wakes_up_late_stays_in_phase() {
+        lateness = 3 * MILLI;
+        startWithPeer();
+        assertEquals(60, wakeUps(60, true));
+        assertEquals(PHASE + lateness, now % SECOND);
+    }
+
+    @Test
+    void an_unanswered_probe_ends_before_the_next_period() {
+        startWithPeer();
+        lateness = 20 * MILLI;
+        wakeUp(false);
+        lateness = 0;
+        fired.clear();
+        wakeUps(1, false);
+        int end = fired.lastIndexOf(new Timer.ProbeEnd(pings.element().sequence()));
+        assertTrue(end >= 0 && end < fired.indexOf(new Timer.ProtocolPeriod()), fired::toString);
+    }
+
+    @Test
+    void a_stale_timeout_behind_another_timer_does_not_keep_a_node_watching() {
+        timers.add(SECOND / 2, 0, () -> {});
+        timers.add(new Timer.ProbeEnd(1), SECOND, 0, () -> {});
+        assertEquals(SECOND / 2, meter.sleepNanos(timers, 0));
+    }
+
+    @Test
+    void ten_nodes_share_a_phase_and_the_next_ten_keep_away_from_it() {
+        ProbePhase first = ProbePhase.of(0, PHASE, SECOND);
+        assertEquals(first, ProbePhase.of(9, PHASE, SECOND));
+        assertEquals(618, (ProbePhase.of(10, PHASE, SECOND).origin() - PHASE) / MILLI);
     }
 
     @Test
@@ -119,7 +158,7 @@ class WakeUpsTest {
     }
 
     private void wakeUp(boolean answered) {
-        now += meter.sleepNanos(timers, now);
+        now += meter.sleepNanos(timers, now) + lateness;
         timers.runDue(now);
         while (answered && !pings.isEmpty()) {
             node.onMessage(PEER, new Message.Ack(pings.remove().sequence(), null), Node.ANY_LENGTH, now, out);
@@ -139,7 +178,10 @@ class WakeUpsTest {
 
         @Override
         public void schedule(long delayNanos, Timer timer) {
-            timers.add(timer, delayNanos, now, () -> node.onTimer(timer, now, this));
+            timers.add(timer, delayNanos, now, () -> {
+                fired.add(timer);
+                node.onTimer(timer, now, this);
+            });
         }
 
         @Override

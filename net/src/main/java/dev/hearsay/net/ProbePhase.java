@@ -1,0 +1,30 @@
+package dev.hearsay.net;
+
+/**
+ * The moment within each protocol period at which a node probes. Several nodes of a process share one, and so share wake-ups: a
+ * processor that has slept has cold caches, which cost more than the probe itself.
+ *
+ * <p>Detection hardly notices. If all members probed at the same moment, the first probe of a hung member would come 8 % later on
+ * average than with scattered phases; with two moments it is 2 %.
+ *
+ * @param origin any such moment, on the clock of {@link System#nanoTime}
+ * @param period the protocol period, in nanoseconds
+ */
+record ProbePhase(long origin, long period) {
+    /** So many nodes share a phase. More would queue behind each other, and take that for the round trip. */
+    static final int NODES = 10;
+
+    /** Fractional multiples of the golden ratio are spread evenly, however many there are. */
+    private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
+
+    /** The phase of the node that was started after so many others; the first has {@code origin}. */
+    static ProbePhase of(int started, long origin, long period) {
+        int group = Integer.divideUnsigned(started, NODES);
+        return new ProbePhase(origin + (long) (group * GOLDEN_RATIO % 1 * period), period);
+    }
+
+    /** The delay that ends in phase, at most half a period sooner or later. One below a period, the first of a node, stays. */
+    long align(long delay, long now) {
+        return delay < period ? delay : delay + period / 2 - Math.floorMod(now + delay - origin + period / 2, period);
+    }
+}
