@@ -220,6 +220,20 @@ class SharedStateTest {
     }
 
     @Test
+    void after_a_flood_members_compare_each_second_again() {
+        Simulation sim = cluster(4, 1);
+        flood(sim, 3);
+        long before = count(sim, Counter.STATE_EXCHANGES);
+        // Members that stay in sync would rest.
+        for (int i = 0; i < 1_000; i++) {
+            write(sim, i % 4, put("slow", "v" + i));
+            sim.run(Duration.ofMillis(10));
+        }
+        double each = (count(sim, Counter.STATE_EXCHANGES) - before) / 4.0;
+        assertTrue(each >= 8, each + " exchanges in 10 s");
+    }
+
+    @Test
     void a_member_that_has_never_caught_up_keeps_trying_in_a_flood() {
         Simulation sim = cluster(5, 1);
         // It hears the mail, but nobody hears its questions.
