@@ -8,6 +8,16 @@ public final class Fnv {
     /** Computed at the start: in a browser, a constant of 64 bits would be put together again for each octet. */
     private static final long PRIME = Long.parseLong("100000001b3", 16);
 
+    /** The powers of the prime. A zero only multiplies, so a run of zeros takes one step. */
+    private static final long[] POWERS = new long[Long.BYTES];
+
+    static {
+        POWERS[0] = 1;
+        for (int i = 1; i < POWERS.length; i++) {
+            POWERS[i] = POWERS[i - 1] * PRIME;
+        }
+    }
+
     private Fnv() {}
 
     /** Goes on with the lowest eight bits of a number. */
@@ -15,8 +25,11 @@ public final class Fnv {
         return (hash ^ (octet & 0xFF)) * PRIME;
     }
 
-    /** Goes on with the lowest so many bytes of a number, the highest of them first. */
+    /** Goes on with the lowest 1 to 8 bytes of a number, the highest of them first. */
     public static long number(long hash, long number, int bytes) {
+        if (number >>> Byte.SIZE == 0) {
+            return octet(hash * POWERS[bytes - 1], (int) number);
+        }
         long next = hash;
         for (int shift = (bytes - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             next = octet(next, (int) (number >>> shift));

@@ -1,5 +1,7 @@
 package dev.hearsay.core;
 
+import java.util.Arrays;
+
 /**
  * Finds the slots of a table by well-mixed tags of 32 bits, with linear probing. Several slots may have the same tag. A search
  * mostly reads one cache line, and the garbage collector has no reference to follow.
@@ -67,6 +69,12 @@ public final class SlotIndex {
         }
         cells[gap + 1] = 0;
         size--;
+    }
+
+    /** Takes all slots out, and keeps the room. */
+    public void clear() {
+        Arrays.fill(cells, 0);
+        size = 0;
     }
 
     private int search(int from, int tag) {

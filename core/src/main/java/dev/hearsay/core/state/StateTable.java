@@ -36,7 +36,7 @@ final class StateTable {
     private final PersistentArray<Entry> slots = new PersistentArray<>();
     private final Deque<Integer> free = new ArrayDeque<>(0);
     private final SlotIndex byId = new SlotIndex();
-    private final SlotIndex byHash = new SlotIndex();
+    private final HashIndex byHash;
     private final NavigableMap<EntryId, Integer> sorted = new TreeMap<>();
     private final NavigableMap<EntryId, Entry> entries = new SortedView<>(sorted, this::at);
 
@@ -73,6 +73,7 @@ final class StateTable {
     /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
     StateTable(long seed) {
         this.seed = seed;
+        this.byHash = new HashIndex(seed);
     }
 
     @SuppressWarnings("ReferenceEquality") // A shortcut: the index finds an equal id.
@@ -92,17 +93,12 @@ final class StateTable {
     }
 
     @Nullable Entry find(long hash) {
-        for (int cell = byHash.first(tag(hash)); cell != SlotIndex.NONE; cell = byHash.next(cell)) {
-            Entry entry = at(byHash.slot(cell));
-            if (entry.hash() == hash) {
-                return entry;
-            }
-        }
-        return null;
+        int slot = byHash.slot(hash);
+        return slot == SlotIndex.NONE ? null : at(slot);
     }
 
     boolean contains(long hash) {
-        return find(hash) != null;
+        return byHash.slot(hash) != SlotIndex.NONE;
     }
 
     /** Whether every version that was put here with that stamp or a later one is still here. That spares a search for each. */
@@ -112,12 +108,7 @@ final class StateTable {
 
     /** Visits the hashes of all entries, in no order. */
     void forEachHash(LongConsumer action) {
-        for (int slot = 0; slot < used; slot++) {
-            Entry entry = slots.get(slot);
-            if (entry != null) {
-                action.accept(entry.hash());
-            }
-        }
+        byHash.forEach(action);
     }
 
     /** The entry of each slot at this moment. It never changes, and any thread may read it. */
@@ -141,7 +132,7 @@ final class StateTable {
         }
         for (int i = 0; i < found.length; i++) {
             read += byId.prefetch(found[i])
-                    + byHash.prefetch(tag(news.get(i).entry().hash()));
+                    + byHash.prefetch(news.get(i).entry().hash());
         }
         int known = 0;
         for (int i = 0; i < found.length; i++) {
@@ -158,7 +149,7 @@ final class StateTable {
             versions[i] = at(found[i]);
         }
         for (Entry version : versions) {
-            read += byHash.prefetch(tag(version.hash())) + version.id().kind();
+            read += version.id().kind();
         }
         for (Entry version : versions) {
             read += version.bytes();
@@ -179,12 +170,12 @@ final class StateTable {
             byId.add(tag(entry.id()), slot);
             sorted.put(entry.id(), slot);
         } else {
-            forget(before, slot);
+            forget(before);
         }
         slots.set(slot, entry);
         lastFound = entry;
         lastSlot = slot;
-        byHash.add(tag(entry.hash()), slot);
+        byHash.set(slot, entry.hash());
         sketch.onAdded(entry.hash());
         sum += entry.hash();
         bytes += entry.bytes();
@@ -205,7 +196,8 @@ final class StateTable {
         free.push(slot);
         byId.remove(tag(gone.id()), slot);
         sorted.remove(gone.id());
-        forget(gone, slot);
+        byHash.clear(slot);
+        forget(gone);
         return new Event.StateChanged(gone, null, slot);
     }
 
@@ -227,12 +219,7 @@ final class StateTable {
         return (int) Prng.mix(Fnv.bytes(Fnv.octet(lastCollectionHash, id.kind()), id.key()) ^ id.owner());
     }
 
-    private int tag(long hash) {
-        return (int) Prng.mix(hash ^ seed);
-    }
-
-    private void forget(Entry entry, int slot) {
-        byHash.remove(tag(entry.hash()), slot);
+    private void forget(Entry entry) {
         latestGone = Math.max(latestGone, entry.stamp());
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
@@ -243,7 +230,7 @@ final class StateTable {
     /** Versions that were replaced do not stay here until their end, if they are many. */
     private void tidyEnding() {
         if (ending.size() > 2 * size() + SLACK) {
-            ending.removeIf(entry -> find(entry.hash()) == null);
+            ending.removeIf(entry -> !contains(entry.hash()));
         }
     }
 
