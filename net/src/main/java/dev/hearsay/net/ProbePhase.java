@@ -4,8 +4,7 @@ package dev.hearsay.net;
  * The moment within each protocol period at which a node probes. Several nodes of a process share one, and so share wake-ups: a
  * processor that has slept has cold caches, which cost more than the probe itself.
  *
- * <p>Detection hardly notices. If all members probed at the same moment, the first probe of a hung member would come 8 % later on
- * average than with scattered phases; with two moments it is 2 %.
+ * <p>Detection hardly notices, because a hung member gets as many probes in each period as with scattered phases.
  *
  * @param origin any such moment, on the clock of {@link System#nanoTime}
  * @param period the protocol period, in nanoseconds

@@ -1,5 +1,7 @@
 package dev.hearsay.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Timer;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +41,7 @@ final class TimerQueue {
 
     private long added;
 
+    /** @param stale asked about {@link Timer.Judging} timers only */
     TimerQueue(Predicate<Timer> stale, ProbePhase phase) {
         this.stale = stale;
         this.phase = phase;
@@ -61,8 +64,9 @@ final class TimerQueue {
 
     /** How long the loop may sleep; negative if a timer is overdue. */
     long sleepNanos(long now) {
-        dropStale(punctual);
-        dropStale(judging);
+        while (judging() && stale.test(requireNonNull(judging.element().timer))) {
+            judging.remove();
+        }
         Pending first = earlier().peek();
         long sleep = first == null ? Long.MAX_VALUE : first.due - now;
         for (int i = 0; i < lenient.size(); i++) {
@@ -72,14 +76,6 @@ final class TimerQueue {
             }
         }
         return sleep;
-    }
-
-    private void dropStale(PriorityQueue<Pending> queue) {
-        for (Pending first = queue.peek();
-                first != null && first.timer != null && stale.test(first.timer);
-                first = queue.peek()) {
-            queue.remove();
-        }
     }
 
     /** Of the two queues without slack, the one whose first timer is due first. */

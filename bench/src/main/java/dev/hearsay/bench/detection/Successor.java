@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * The process that takes the place of a killed member in {@link Restarts}. No JVM starts within a given millisecond, so it runs
- * and has loaded its classes beforehand. It prints a line when it is ready, reads when to start, and prints when it had its port.
+ * and has loaded its classes beforehand. It prints a line when it is ready, reads when to start, and prints when its node had started.
  * Both times are those of {@link System#nanoTime}, which Linux shares between processes.
  */
 public final class Successor {
