@@ -42,6 +42,7 @@ final class CallbackThreads extends ThreadPoolExecutor {
     private static final Logger log = LoggerFactory.getLogger(CallbackThreads.class);
 
     private final String name;
+    private final long lookNanos;
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
 
@@ -52,8 +53,14 @@ final class CallbackThreads extends ThreadPoolExecutor {
      * @param threads makes them
      */
     CallbackThreads(String name, ThreadFactory threads) {
+        this(name, threads, LOOK_NANOS);
+    }
+
+    /** The watching thread makes up for a lost wake-up. Tests keep it away with a long pause between its looks. */
+    CallbackThreads(String name, ThreadFactory threads, long lookNanos) {
         super(THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new CallbackQueue(), threads);
         this.name = name;
+        this.lookNanos = lookNanos;
         allowCoreThreadTimeOut(true);
     }
 
@@ -181,7 +188,7 @@ final class CallbackThreads extends ThreadPoolExecutor {
         long before;
         do {
             before = begun.get();
-            LockSupport.parkNanos(LOOK_NANOS);
+            LockSupport.parkNanos(lookNanos);
             if (begun.get() == before && !getQueue().isEmpty()) {
                 if (queue().hasSleepers()) {
                     wake();

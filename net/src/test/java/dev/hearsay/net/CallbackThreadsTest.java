@@ -39,16 +39,21 @@ class CallbackThreadsTest {
     }
 
     @Test
-    void news_beyond_the_wake_ups_that_a_loop_spends_at_once_still_arrives() throws Exception {
+    void news_beyond_the_wake_ups_that_a_loop_spends_at_once_arrives_without_the_watching_thread() throws Exception {
+        CallbackThreads unwatched =
+                new CallbackThreads("test", new DefaultThreadFactory("test", true), TimeUnit.DAYS.toNanos(1));
+        // Or an idle thread would wake up to end, and find the task.
+        unwatched.setKeepAliveTime(1, TimeUnit.DAYS);
         EventLoop loop = new DefaultEventLoop();
         try {
-            BatchingExecutor batching = threads.from(loop);
+            BatchingExecutor batching = unwatched.from(loop);
             for (int i = 0; i < 2 * CallbackThreads.NEWS_WAKES; i++) {
                 CountDownLatch heard = new CountDownLatch(1);
                 loop.execute(() -> batching.executeForNews(heard::countDown));
                 assertTrue(heard.await(20, TimeUnit.SECONDS), "news " + i);
             }
         } finally {
+            unwatched.shutdownNow();
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
         }
     }
