@@ -16,8 +16,8 @@ import java.util.function.Consumer;
  * is dead or hangs.
  *
  * <p>All systems run at once, each in its own network namespace. Idle cost is counted per process and per namespace. While a
- * message is timed, the other systems are suspended. While a quick detection is timed, they are idle. Only the waits for
- * timeouts, which take seconds, overlap with the start of other victims.
+ * message is timed, the other systems are suspended. The waits for timeouts, which take seconds, overlap. Quick detections come
+ * last and in turns, when the systems without one have ended and no other victim is starting.
  */
 public final class Peers {
     /** Each victim needs an address of one /24 network. */
@@ -62,14 +62,14 @@ public final class Peers {
                 trial.take(Step.START);
             }
             TimeUnit.SECONDS.sleep(YOUNG_SECONDS);
-            together(trials, trial -> repeat(runs, trial, Step.IDLE));
+            together(trial -> repeat(runs, trial, Step.IDLE));
             for (int run = 0; run < runs; run++) {
                 for (IsolatedTrial trial : trials) {
                     timeMessage(trial);
                 }
             }
+            together(this::timeTimeouts);
             timeQuickKills();
-            together(trials, this::timeTimeouts);
         } finally {
             trials.forEach(IsolatedTrial::stop);
         }
@@ -92,8 +92,7 @@ public final class Peers {
                 .filter(trial -> trial.system.watchesConnections())
                 .toList();
         for (int run = 0; run < runs; run++) {
-            together(quick, trial -> trial.take(Step.JOIN));
-            quick.forEach(trial -> trial.take(Step.KILL));
+            quick.forEach(trial -> repeat(1, trial, Step.JOIN, Step.KILL));
         }
     }
 
@@ -101,8 +100,8 @@ public final class Peers {
         repeat(runs * trial.system.stopsPerRun(), trial, Step.JOIN, Step.STOP);
         if (!trial.system.watchesConnections()) {
             repeat(runs, trial, Step.JOIN, Step.KILL);
+            trial.stop();
         }
-        trial.stop();
     }
 
     private static void repeat(int times, IsolatedTrial trial, Step... steps) {
@@ -111,8 +110,8 @@ public final class Peers {
         }
     }
 
-    private static void together(List<IsolatedTrial> some, Consumer<IsolatedTrial> action) {
-        CompletableFuture.allOf(some.stream()
+    private void together(Consumer<IsolatedTrial> action) {
+        CompletableFuture.allOf(trials.stream()
                         .map(trial -> CompletableFuture.runAsync(
                                 () -> action.accept(trial), task -> new Thread(task).start()))
                         .toArray(CompletableFuture<?>[]::new))
