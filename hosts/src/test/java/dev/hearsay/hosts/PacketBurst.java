@@ -43,8 +43,7 @@ public final class PacketBurst implements PacketSocket.Listener {
         Address self = Address.ipv4(127, 0, 0, 1, bound.port());
         System.out.println(
                 "packets wait: " + (loop.submit(() -> send(socket, self)).get() > 0));
-        // Only then is the kernel's buffer empty, and a selector that still asked for room would be told so without
-        // end.
+        // A loop that still waits for room spins only once the kernel's buffer has drained.
         assertTrue(burst.lastArrived.await(Network.BOUND.toSeconds(), TimeUnit.SECONDS), "the last packet arrives");
         int before = burst.looksAfterAWait(loop);
         System.out.println("looks at the idle socket: " + (burst.looksAfterAWait(loop) - before));
