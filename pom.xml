@@ -31,24 +31,24 @@
 
   <!-- In the order of dependency: a module uses only modules above it. -->
   <modules>
-    <module>bom</module>
-    <module>core</module>
-    <module>wire</module>
-    <module>api</module>
-    <module>net</module>
-    <module>spring-boot-starter</module>
-    <module>sim</module>
-    <module>cache</module>
-    <module>experiment</module>
-    <module>sim-spark</module>
-    <module>web</module>
-    <module>agent</module>
-    <module>packaging</module>
-    <module>browser</module>
-    <module>hosts</module>
-    <module>clients/apps</module>
-    <module>clients</module>
-    <module>fuzz</module>
+    <module>library/bom</module>
+    <module>library/core</module>
+    <module>library/wire</module>
+    <module>library/api</module>
+    <module>library/net</module>
+    <module>integrations/spring-boot-starter</module>
+    <module>simulator/sim</module>
+    <module>integrations/cache</module>
+    <module>simulator/experiment</module>
+    <module>simulator/spark</module>
+    <module>agent/web</module>
+    <module>agent/cli</module>
+    <module>deploy/packaging</module>
+    <module>tests/browser</module>
+    <module>tests/hosts</module>
+    <module>tests/consul-clients/apps</module>
+    <module>tests/consul-clients</module>
+    <module>tests/fuzz</module>
     <module>examples/embedded</module>
     <module>examples/alertmanager-peer</module>
     <module>examples/rolling-deploy</module>
@@ -58,9 +58,9 @@
     <module>examples/web-shop</module>
     <module>examples/spring-orders</module>
     <module>examples/spring-orders/boot-3</module>
-    <module>examples/beside-grpc</module>
+    <module>tests/beside-grpc</module>
     <module>bench</module>
-    <module>tidy</module>
+    <module>tests/rules</module>
   </modules>
 
   <properties>
@@ -68,7 +68,7 @@
     <revision>0.2.0-SNAPSHOT</revision>
     <!-- The domain that the group id claims: whoever publishes has to own it, and serves the source there. -->
     <home>https://hearsay.dev</home>
-    <!-- What is published says false: the modules that bom/pom.xml lists, and that list. -->
+    <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <with.sources.and.javadoc>false</with.sources.and.javadoc>
     <!-- Packages that programs may not use: Javadoc leaves them out. tidy's public.txt is the list, and its tests hold this and the manifests. -->
@@ -856,7 +856,7 @@
               <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
               <resources>
                 <resource>
-                  <directory>${project.basedir}/..</directory>
+                  <directory>${project.basedir}/../..</directory>
                   <includes>
                     <include>LICENSE</include>
                   </includes>

@@ -6,6 +6,7 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hearsay-web</artifactId>
@@ -70,7 +71,7 @@
       </resource>
       <!-- The documents, for those who have nothing but the program: the pages link to them. -->
       <resource>
-        <directory>${project.basedir}/..</directory>
+        <directory>${project.basedir}/../..</directory>
         <targetPath>dev/hearsay/web/manual</targetPath>
         <includes>
           <include>*.md</include>

@@ -6,6 +6,7 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hearsay-packaging</artifactId>
@@ -13,7 +14,7 @@
   <description>What operators install: a Debian package and a tarball, both of the agent's jar.</description>
 
   <properties>
-    <jar>${project.basedir}/../agent/target/hearsay.jar</jar>
+    <jar>${project.basedir}/../../agent/cli/target/hearsay.jar</jar>
     <made>${project.build.directory}/made</made>
     <deb.maintainer>The Hearsay project &lt;packages@hearsay.dev&gt;</deb.maintainer>
     <!-- There is no jar to install. -->
@@ -214,7 +215,7 @@
                   <type>files</type>
                   <paths>
                     <path>${project.basedir}/debian/copyright</path>
-                    <path>${project.basedir}/../CHANGELOG.md</path>
+                    <path>${project.basedir}/../../CHANGELOG.md</path>
                     <path>${made}/changelog.gz</path>
                     <path>${made}/THIRD-PARTY</path>
                   </paths>

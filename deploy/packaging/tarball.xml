@@ -15,16 +15,16 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../agent/target/hearsay.jar</source>
+      <source>../../agent/cli/target/hearsay.jar</source>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../LICENSE</source>
+      <source>../../LICENSE</source>
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>../CHANGELOG.md</source>
+      <source>../../CHANGELOG.md</source>
       <fileMode>0644</fileMode>
     </file>
     <file>

@@ -6,6 +6,7 @@
     <groupId>dev.hearsay</groupId>
     <artifactId>hearsay-parent</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>hearsay-fuzz</artifactId>
@@ -48,7 +49,7 @@
       </testResource>
       <!-- The golden vectors are the seeds. -->
       <testResource>
-        <directory>${project.basedir}/../wire/src/test/resources</directory>
+        <directory>${project.basedir}/../../library/wire/src/test/resources</directory>
         <includes>
           <include>vectors/**</include>
         </includes>
