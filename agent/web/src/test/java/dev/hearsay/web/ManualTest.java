@@ -50,7 +50,7 @@ class ManualTest {
         List<String> documents = site.paths().stream()
                 .filter(path -> path.equals("README.html") || path.startsWith("docs/"))
                 .toList();
-        try (Stream<Path> files = Files.list(Path.of("../docs"))) {
+        try (Stream<Path> files = Files.list(Path.of("../../docs"))) {
             files.map(file -> "docs/" + file.getFileName())
                     .filter(Manual::isSource)
                     .forEach(source -> assertTrue(documents.contains(Manual.pageOf(source)), source));

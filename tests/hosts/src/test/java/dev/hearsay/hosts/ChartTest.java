@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The Helm chart, and the plain manifests that are rendered from it. */
 @Execution(ExecutionMode.CONCURRENT)
 class ChartTest {
-    private static final String CHART = "../deploy/helm/hearsay";
+    private static final String CHART = "../../deploy/helm/hearsay";
     private static final String ALL_VALUES = "--values=src/test/resources/all-values.yaml";
 
     @BeforeAll
@@ -67,7 +67,7 @@ class ChartTest {
             strings = {
                 "--set=kind=StatefulSet",
                 "--set=kind=Deployment,encrypt.enabled=false,label=",
-                "--values=../deploy/helm/values/discovery.yaml",
+                "--values=../../deploy/helm/values/discovery.yaml",
                 ALL_VALUES
             })
     void the_chart_passes_lint_and_its_parts_fit(String values) throws Exception {
@@ -172,7 +172,7 @@ class ChartTest {
 
     @Test
     void the_plain_manifests_are_what_the_chart_renders(@TempDir Path folder) throws Exception {
-        Commands.run("../deploy/helm/render", folder.toString());
+        Commands.run("../../deploy/helm/render", folder.toString());
         Files.copy(Manifest.PLAIN.resolve("sweep-job.yaml"), folder.resolve("sweep-job.yaml"));
 
         assertEquals(manifests(folder), manifests(Manifest.PLAIN), "run deploy/helm/render");
@@ -180,7 +180,7 @@ class ChartTest {
 
     @Test
     void the_chart_has_the_version_of_the_project() throws Exception {
-        String version = Files.readString(Path.of("..", "pom.xml")).split("</?revision>")[1];
+        String version = Files.readString(Path.of("../../pom.xml")).split("</?revision>")[1];
         List<String> expected = List.of("version: " + version, "appVersion: " + version);
         assertTrue(
                 Files.readAllLines(Path.of(CHART, "Chart.yaml")).containsAll(expected), "Chart.yaml needs " + expected);

@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 
 /** Kubernetes objects, read strictly: an unknown or repeated field fails, and so does a value of the wrong type. */
 record Manifest(List<HasMetadata> objects) {
-    static final Path PLAIN = Path.of("..", "deploy", "kubernetes");
+    static final Path PLAIN = Path.of("../../deploy/kubernetes");
 
     private static final List<Class<? extends HasMetadata>> KINDS = List.of(
             ConfigMap.class,
@@ -91,7 +91,7 @@ record Manifest(List<HasMetadata> objects) {
     }
 
     private static String documented(int block) throws IOException {
-        String page = Files.readString(Path.of("..", "docs", "kubernetes.md"));
+        String page = Files.readString(Path.of("../../docs/kubernetes.md"));
         return Pattern.compile("(?s)```yaml(.*?)```")
                 .matcher(page)
                 .results()

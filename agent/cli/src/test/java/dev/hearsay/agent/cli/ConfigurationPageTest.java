@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** docs/configuration.md has each setting of the agent, of the protocol and of shared state, as the code has it. */
 class ConfigurationPageTest {
-    private static final Path PAGE = Path.of("..", "docs", "configuration.md");
+    private static final Path PAGE = Path.of("../../docs/configuration.md");
 
     @Test
     void thePageAgreesWithTheCode() throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Holds docs/scenarios.md against the code. */
 class ScenariosPageTest {
     private static String page() throws IOException {
-        return Files.readString(Path.of("..", "docs", "scenarios.md"));
+        return Files.readString(Path.of("../../docs/scenarios.md"));
     }
 
     @Test

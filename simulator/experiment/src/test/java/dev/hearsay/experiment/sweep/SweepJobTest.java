@@ -23,7 +23,7 @@ class SweepJobTest {
 
     @BeforeEach
     void read() throws Exception {
-        String text = Files.readString(Path.of("..", "deploy", "kubernetes", "sweep-job.yaml"));
+        String text = Files.readString(Path.of("../../deploy/kubernetes/sweep-job.yaml"));
         new Yaml(new SafeConstructor(new LoaderOptions())).loadAll(text).forEach(documents::add);
     }
 
