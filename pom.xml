@@ -42,6 +42,7 @@
     <module>simulator/experiment</module>
     <module>simulator/spark</module>
     <module>agent/web</module>
+    <module>agent/server</module>
     <module>agent/cli</module>
     <module>deploy/packaging</module>
     <module>tests/browser</module>
@@ -239,6 +240,17 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-web</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-agent-server</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-agent-server</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

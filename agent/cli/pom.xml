@@ -11,7 +11,7 @@
 
   <artifactId>hearsay-agent</artifactId>
   <name>Hearsay agent</name>
-  <description>The process: agent, RPC and command line in one jar.</description>
+  <description>The command line, and hearsay.jar with the agent and the simulator.</description>
 
   <properties>
     <!-- Three JVMs: the tests mostly wait, and those of a class have members, files and addresses of their own. -->
@@ -23,7 +23,7 @@
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay</artifactId>
+      <artifactId>hearsay-agent-server</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -34,78 +34,8 @@
       <artifactId>hearsay-experiment</artifactId>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-web</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.re2j</groupId>
-      <artifactId>re2j</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
-      <artifactId>jackson-dataformat-yaml</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.javalin</groupId>
-      <artifactId>javalin</artifactId>
-      <!-- No WebSockets: server-sent events do what is needed, and what is not there cannot be attacked. -->
-      <exclusions>
-        <exclusion>
-          <groupId>org.eclipse.jetty.ee10.websocket</groupId>
-          <artifactId>jetty-ee10-websocket-jetty-server</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http</artifactId>
-    </dependency>
-    <!-- For gRPC checks. -->
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http2</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-dns</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-handler</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jmdns</groupId>
-      <artifactId>jmdns</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.msgpack</groupId>
-      <artifactId>msgpack-core</artifactId>
-    </dependency>
-    <!-- The library's jar has its own copy. Named here for the list of licences, and for builds that stop before that jar. -->
-    <dependency>
-      <groupId>com.h2database</groupId>
-      <artifactId>h2-mvstore</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
     </dependency>
     <dependency>
       <groupId>com.networknt</groupId>
@@ -119,15 +49,15 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-agent-server</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-    </resources>
     <plugins>
       <!-- How tests start agents as processes is what those of the browser need as well. -->
       <plugin>
@@ -208,6 +138,13 @@
                     <exclude>META-INF/*.SF</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                  </excludes>
+                </filter>
+                <!-- Main shares its package with the server, which has the same file. -->
+                <filter>
+                  <artifact>dev.hearsay:hearsay-agent</artifact>
+                  <excludes>
+                    <exclude>dev/hearsay/agent/package-info.class</exclude>
                   </excludes>
                 </filter>
               </filters>

@@ -49,7 +49,7 @@ class FirstStepsTest {
         try (AgentProcess agent = AgentProcess.startHearsay(
                 "client",
                 "127.0.74.5",
-                "-config-dir=src/test/resources/consul-client",
+                "-config-dir=../server/src/test/resources/consul-client",
                 "-data-dir=" + data,
                 "-join-wait=0")) {
             String services = get("http://127.0.74.5:8500/v1/catalog/service/web");

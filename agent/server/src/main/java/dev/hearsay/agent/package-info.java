@@ -1,7 +1,6 @@
 /**
- * The agent: a process that holds one node, tells what happens in the cluster, and answers command lines.
- *
- * <p>{@link dev.hearsay.agent.Main} is where every command starts; {@link dev.hearsay.agent.Agent} is the long-running one.
+ * The agent: a process that runs one node and offers it over RPC, HTTP and DNS. Begin with {@link dev.hearsay.agent.Agent},
+ * which starts the parts in order, and {@code Lifecycle}, which stops them.
  */
 @NullMarked
 package dev.hearsay.agent;
