@@ -35,6 +35,7 @@
     <module>library/core</module>
     <module>library/wire</module>
     <module>library/api</module>
+    <module>library/node</module>
     <module>library/net</module>
     <module>integrations/spring-boot-starter</module>
     <module>simulator/sim</module>
@@ -209,6 +210,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-api</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.api.node,dev.hearsay.api.node.message,dev.hearsay.api.node.metrics,dev.hearsay.api.node.partition,dev.hearsay.api.node.service,dev.hearsay.api.node.state,dev.hearsay.api.node.topic</internal.packages>
+    <internal.packages>dev.hearsay.api.internal</internal.packages>
   </properties>
 
   <dependencies>
@@ -28,10 +28,6 @@
       <artifactId>hearsay-wire</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.pcollections</groupId>
-      <artifactId>pcollections</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
@@ -40,11 +36,6 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
-    </dependency>
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
     </dependency>
     <!-- What applications make JSON with. -->
     <dependency>

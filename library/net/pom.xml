@@ -38,6 +38,10 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-node</artifactId>
+    </dependency>
     <!-- Each part that is used, so that an application gets one version of them, whatever else brings Netty. -->
     <dependency>
       <groupId>io.netty</groupId>

@@ -35,6 +35,10 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-node</artifactId>
+    </dependency>
     <!-- For the extension that tests of applications use; whoever has no JUnit does without that. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>

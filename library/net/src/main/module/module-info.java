@@ -2,13 +2,14 @@
  * Starts nodes over UDP and TCP. An application requires this module alone; it reads the interface {@code dev.hearsay.api} and the values of
  * {@code dev.hearsay.core} and {@code dev.hearsay.wire} through it.
  *
- * <p>What those three need is named here, too, as they are automatic modules, which cannot name it.
+ * <p>Those three and {@code dev.hearsay.node} are automatic modules, which cannot name what they need, so this one names it.
  */
 @SuppressWarnings({"requires-automatic", "requires-transitive-automatic"}) // Their names are in their manifests.
 module dev.hearsay {
     requires transitive dev.hearsay.api;
     requires transitive dev.hearsay.core;
     requires transitive dev.hearsay.wire;
+    requires dev.hearsay.node;
     requires io.netty.buffer;
     requires io.netty.codec;
     requires io.netty.codec.dns;

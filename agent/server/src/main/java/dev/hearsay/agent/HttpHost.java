@@ -4,7 +4,7 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.Reading;
+import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

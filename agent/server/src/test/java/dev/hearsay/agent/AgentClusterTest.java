@@ -3,7 +3,7 @@ package dev.hearsay.agent;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.NodeCluster;
+import dev.hearsay.node.NodeCluster;
 import java.lang.reflect.Method;
 import java.util.Set;
 import java.util.TreeSet;

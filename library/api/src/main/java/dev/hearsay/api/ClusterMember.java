@@ -1,6 +1,6 @@
 package dev.hearsay.api;
 
-import dev.hearsay.api.node.JsonFields;
+import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.IpText;

@@ -1,6 +1,6 @@
 package dev.hearsay.api;
 
-import dev.hearsay.api.node.JsonFields;
+import dev.hearsay.api.internal.JsonFields;
 import java.util.Map;
 
 /**

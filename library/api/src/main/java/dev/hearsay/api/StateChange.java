@@ -2,7 +2,7 @@ package dev.hearsay.api;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.JsonFields;
+import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Bytes;
 import java.time.Instant;
 import java.util.Map;

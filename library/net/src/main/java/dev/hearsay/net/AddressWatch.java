@@ -1,11 +1,11 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Endpoints;
-import dev.hearsay.api.node.PublishedView;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.Routes;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.PublishedView;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.List;

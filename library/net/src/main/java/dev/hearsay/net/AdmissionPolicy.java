@@ -1,13 +1,13 @@
 package dev.hearsay.net;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.node.ApiConversion;
-import dev.hearsay.api.node.LogLimit;
-import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Admission;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.runtime.Traffic;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

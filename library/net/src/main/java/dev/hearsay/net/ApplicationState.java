@@ -2,10 +2,10 @@ package dev.hearsay.net;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.LogLimit;
-import dev.hearsay.api.node.SerfDelegate;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Delegate;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.serf.SerfDelegate;
 import dev.hearsay.wire.Limits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Endpoints;
-import dev.hearsay.api.node.Mismatch;
-import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.StreamCodec;
 import io.netty.bootstrap.Bootstrap;

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.net.callback.CallbackThreads;
 import dev.hearsay.net.transport.Transport;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;

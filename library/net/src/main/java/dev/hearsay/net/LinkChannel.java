@@ -1,7 +1,7 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.link.Connection;
 import dev.hearsay.wire.LinkCodec;
 import dev.hearsay.wire.WireException;
 import io.netty.buffer.ByteBuf;

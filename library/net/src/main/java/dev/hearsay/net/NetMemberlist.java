@@ -2,13 +2,13 @@ package dev.hearsay.net;
 
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.MemberlistCluster;
-import dev.hearsay.api.node.Endpoints;
-import dev.hearsay.api.node.ListenerQueue;
-import dev.hearsay.api.node.NodeLoop;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Limits;
 import java.util.HashMap;
 import java.util.Map;

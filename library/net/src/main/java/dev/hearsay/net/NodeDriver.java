@@ -1,14 +1,5 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Figures;
-import dev.hearsay.api.node.Mismatch;
-import dev.hearsay.api.node.NodeHost;
-import dev.hearsay.api.node.NodeLoop;
-import dev.hearsay.api.node.PendingJoins;
-import dev.hearsay.api.node.PublishedView;
-import dev.hearsay.api.node.Traffic;
-import dev.hearsay.api.node.WatchedTable;
-import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Load;
@@ -19,6 +10,16 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.NodeHost;
+import dev.hearsay.node.callback.NodeFuture;
+import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PendingJoins;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.wire.AnnouncedPeers;
 import dev.hearsay.wire.AnnouncementTable;
 import dev.hearsay.wire.DropCounters;
@@ -33,6 +34,7 @@ import io.netty.util.concurrent.PromiseCombiner;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -179,6 +181,11 @@ final class NodeDriver implements NodeLoop, Outbox {
     public Runnable schedule(Runnable action, long delayNanos) {
         Future<?> scheduled = loop.schedule(action, delayNanos, TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);
+    }
+
+    @Override
+    public <T> CompletableFuture<T> promise() {
+        return new NodeFuture<>(this);
     }
 
     @Override

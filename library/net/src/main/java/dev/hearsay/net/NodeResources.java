@@ -1,8 +1,8 @@
 package dev.hearsay.net;
 
 import dev.hearsay.HearsayException;
-import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.net.store.StoreWriter;
+import dev.hearsay.node.state.StateStore;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Endpoints;
-import dev.hearsay.api.node.Mismatch;
-import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.PacketCodec;
 import dev.hearsay.wire.WireException;
 import io.netty.channel.EventLoop;

@@ -1,8 +1,8 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Seed;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.dns.DnsLookup;
+import dev.hearsay.node.join.Seed;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package dev.hearsay.net;
 
 import dev.hearsay.HearsayException;
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.channel.Channel;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Mismatch;
-import dev.hearsay.api.node.PendingJoins;
-import dev.hearsay.api.node.PublishedView;
-import dev.hearsay.api.node.Traffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.PendingJoins;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;

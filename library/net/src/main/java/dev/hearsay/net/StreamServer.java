@@ -1,12 +1,12 @@
 package dev.hearsay.net;
 
-import dev.hearsay.api.node.Endpoints;
-import dev.hearsay.api.node.Mismatch;
-import dev.hearsay.api.node.Traffic;
-import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
+import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
 import dev.hearsay.wire.WireException;

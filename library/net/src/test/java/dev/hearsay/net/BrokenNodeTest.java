@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.NodeHost;
-import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
+import dev.hearsay.node.NodeHost;
+import dev.hearsay.node.link.Connection;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

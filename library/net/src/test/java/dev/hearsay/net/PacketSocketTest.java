@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.DefaultThreadFactory;

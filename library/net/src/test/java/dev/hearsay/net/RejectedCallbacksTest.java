@@ -73,7 +73,7 @@ class RejectedCallbacksTest {
                 lines.add(event.getFormattedMessage().replaceAll(".*(dropped: [0-9]+).*", "$1"));
             }
         };
-        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.api.node.RejectedCalls");
+        Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.node.callback.RejectedCalls");
         appender.start();
         logger.addAppender(appender);
         try {

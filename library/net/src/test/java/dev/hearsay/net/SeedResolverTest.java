@@ -3,10 +3,10 @@ package dev.hearsay.net;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.hearsay.api.node.Seed;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.dns.Lookups;
 import dev.hearsay.net.dns.SmallDns;
+import dev.hearsay.node.join.Seed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
-import dev.hearsay.api.node.Callbacks;
+import dev.hearsay.node.callback.Callbacks;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.net.callback.CallbackThreads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.hearsay.hosts;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.core.Address;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
 import dev.hearsay.net.transport.Transport;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;

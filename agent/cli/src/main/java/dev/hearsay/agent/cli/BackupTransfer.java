@@ -4,7 +4,7 @@ import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
-import dev.hearsay.api.node.state.BackupFile;
+import dev.hearsay.node.state.BackupFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -7,7 +7,7 @@ import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.api.topic.Topic;
-import dev.hearsay.experiment.UnicodeText;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.Reader;

@@ -3,7 +3,7 @@ package dev.hearsay.agent.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hearsay.agent.GoDuration;
-import dev.hearsay.experiment.NearestWord;
+import dev.hearsay.node.text.NearestWord;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;

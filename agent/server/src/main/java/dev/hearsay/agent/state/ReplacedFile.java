@@ -1,6 +1,6 @@
 package dev.hearsay.agent.state;
 
-import dev.hearsay.net.file.Folders;
+import dev.hearsay.node.file.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.state;
 
-import dev.hearsay.experiment.UnicodeText;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;

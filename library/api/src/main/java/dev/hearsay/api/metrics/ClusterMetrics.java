@@ -3,9 +3,9 @@ package dev.hearsay.api.metrics;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.metrics.FigureMeters;
-import dev.hearsay.api.node.metrics.MemberMeters;
-import dev.hearsay.api.node.metrics.ServiceMeters;
+import dev.hearsay.api.internal.FigureMeters;
+import dev.hearsay.api.internal.MemberMeters;
+import dev.hearsay.api.internal.ServiceMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.LinkedHashMap;

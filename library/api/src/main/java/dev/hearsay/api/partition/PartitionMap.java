@@ -3,7 +3,7 @@ package dev.hearsay.api.partition;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.node.JsonFields;
+import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Prng;
 import java.util.ArrayList;
 import java.util.Collection;

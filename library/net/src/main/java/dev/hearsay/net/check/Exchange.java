@@ -1,8 +1,8 @@
 package dev.hearsay.net.check;
 
-import dev.hearsay.api.node.service.CheckRunner.Result;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.node.service.CheckRunner.Result;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

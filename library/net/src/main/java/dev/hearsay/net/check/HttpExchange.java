@@ -2,9 +2,9 @@ package dev.hearsay.net.check;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hearsay.api.node.service.CheckRunner.Result;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.node.service.CheckRunner.Result;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

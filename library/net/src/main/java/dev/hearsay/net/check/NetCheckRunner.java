@@ -1,8 +1,8 @@
 package dev.hearsay.net.check;
 
-import dev.hearsay.api.node.service.CheckRunner;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.net.transport.Transport;
+import dev.hearsay.node.service.CheckRunner;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;

@@ -1,8 +1,8 @@
 package dev.hearsay.net.check;
 
-import dev.hearsay.api.node.service.CheckRunner.Result;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.net.transport.Transport;
+import dev.hearsay.node.service.CheckRunner.Result;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.hearsay.net.store;
 
-import dev.hearsay.api.node.state.BackupFile;
-import dev.hearsay.api.node.state.BackupWriter;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.state.BackupFile;
+import dev.hearsay.node.state.BackupWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

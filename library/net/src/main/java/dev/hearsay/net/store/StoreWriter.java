@@ -2,11 +2,11 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.StoreOverrun;
-import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.state.StateStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.hearsay.net.transport;
 
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;

@@ -1,7 +1,7 @@
 package dev.hearsay.net.transport;
 
-import dev.hearsay.api.node.Endpoints;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.channel.EventLoop;
 import io.netty.channel.nio.NioEventLoop;
 import io.netty.channel.nio.NioTask;

@@ -8,12 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.node.service.CheckRunner.Result;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.net.transport.Transport;
+import dev.hearsay.node.service.CheckRunner.Result;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.service.CheckRunner.Result;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.net.Await;
+import dev.hearsay.node.service.CheckRunner.Result;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;

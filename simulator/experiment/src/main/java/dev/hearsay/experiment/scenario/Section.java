@@ -1,6 +1,6 @@
 package dev.hearsay.experiment.scenario;
 
-import dev.hearsay.experiment.NearestWord;
+import dev.hearsay.node.text.NearestWord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;

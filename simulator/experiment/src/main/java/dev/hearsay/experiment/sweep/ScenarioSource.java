@@ -1,7 +1,7 @@
 package dev.hearsay.experiment.sweep;
 
-import dev.hearsay.experiment.UnicodeText;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;

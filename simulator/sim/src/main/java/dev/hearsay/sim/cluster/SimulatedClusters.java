@@ -2,11 +2,11 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.node.SerfDelegate;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.node.serf.SerfDelegate;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;

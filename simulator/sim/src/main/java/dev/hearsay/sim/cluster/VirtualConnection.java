@@ -2,8 +2,8 @@ package dev.hearsay.sim.cluster;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.node.message.Connection;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.link.Connection;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.TcpModel;
 import dev.hearsay.sim.Timeline;

@@ -1,16 +1,16 @@
 package dev.hearsay.sim.cluster;
 
-import dev.hearsay.api.node.Figures;
-import dev.hearsay.api.node.NodeHost;
-import dev.hearsay.api.node.NodeLoop;
-import dev.hearsay.api.node.PendingJoins;
-import dev.hearsay.api.node.PublishedView;
-import dev.hearsay.api.node.Traffic;
-import dev.hearsay.api.node.WatchedTable;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.NodeHost;
+import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PendingJoins;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.WireConfig;

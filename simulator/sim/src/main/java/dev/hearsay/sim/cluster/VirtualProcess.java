@@ -1,6 +1,6 @@
 package dev.hearsay.sim.cluster;
 
-import dev.hearsay.api.node.Callbacks;
+import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;

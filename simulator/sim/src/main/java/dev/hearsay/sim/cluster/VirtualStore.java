@@ -1,8 +1,8 @@
 package dev.hearsay.sim.cluster;
 
-import dev.hearsay.api.node.state.StateStore;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.state.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -10,7 +10,7 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.api.node.message.Connection;
+import dev.hearsay.node.link.Connection;
 import dev.hearsay.sim.Network;
 import java.nio.ByteBuffer;
 import java.time.Duration;

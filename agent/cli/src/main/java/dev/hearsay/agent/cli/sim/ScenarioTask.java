@@ -2,11 +2,11 @@ package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
-import dev.hearsay.experiment.UnicodeText;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.experiment.scenario.Variation;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;

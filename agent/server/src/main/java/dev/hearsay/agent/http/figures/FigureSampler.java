@@ -2,7 +2,7 @@ package dev.hearsay.agent.http.figures;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.api.node.Reading;
+import dev.hearsay.node.runtime.Reading;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.EnumMap;

@@ -2,13 +2,13 @@ package dev.hearsay.agent.http.figures;
 
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.api.node.Figures;
-import dev.hearsay.api.node.Reading;
-import dev.hearsay.api.node.Traffic.Kind;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Health;
 import dev.hearsay.core.Vitals;
 import dev.hearsay.core.state.StateVitals;
+import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.Reading;
+import dev.hearsay.node.runtime.Traffic.Kind;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;

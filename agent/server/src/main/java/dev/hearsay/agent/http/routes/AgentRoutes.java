@@ -15,7 +15,7 @@ import dev.hearsay.agent.http.server.Exchange;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
-import dev.hearsay.api.node.Figures;
+import dev.hearsay.node.runtime.Figures;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import dev.hearsay.api.InvalidBackup;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
-import dev.hearsay.api.node.state.BackupNotNow;
+import dev.hearsay.node.state.BackupNotNow;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -2,7 +2,7 @@ package dev.hearsay.agent.http.routes;
 
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.node.Reading;
+import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
 import java.util.function.Consumer;
 

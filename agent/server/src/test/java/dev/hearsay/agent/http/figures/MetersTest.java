@@ -13,7 +13,7 @@ import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.Propagation;
-import dev.hearsay.api.node.metrics.FigureMeters;
+import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.Await;
 import dev.hearsay.wire.DropReason;

@@ -1,0 +1,9 @@
+/**
+ * Helpers of the API's own types: their JSON form, and a node's figures as Micrometer's meters.
+ *
+ * <p><b>Internal:</b> it may change in any release.
+ */
+@NullMarked
+package dev.hearsay.api.internal;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,229 @@
+package dev.hearsay.net.callback;
+
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.node.callback.BatchingExecutor;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.SingleThreadEventExecutor;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Threads for the code of applications, which may do anything: few as long as it returns, and more when tasks wait and no thread has begun one
+ * for {@value #LOOK_NANOS} ns. So whoever blocks a thread delays nobody else for long, and a thousand short tasks at once still run on
+ * {@value #THREADS} threads. At most {@value #MAX_THREADS}; idle ones end.
+ */
+public final class CallbackThreads extends ThreadPoolExecutor {
+    static final int THREADS = 2;
+    public static final int MAX_THREADS = 256;
+    static final long LOOK_NANOS = 50_000_000;
+
+    /** A loop with more tasks than these is behind: a wake-up does not wait for them. */
+    private static final int MAX_TASKS_AHEAD = 64;
+
+    /** The pause between the wake-ups of such a loop. One for each callback would put it further behind. */
+    private static final long BEHIND_WAKE_NANOS = 500_000;
+
+    /** Wake-ups a second that a loop spends on news at once. Beyond that, news waits for {@link #NEWS_NANOS} and shares one. */
+    static final int NEWS_WAKES = 200;
+
+    private static final long NEWS_NANOS = 2_000_000;
+
+    /** With more tasks between two looks, the next is so near that the watching thread stays. */
+    private static final int BUSY_TASKS = 8;
+
+    private static final int IDLE_SECONDS = 10;
+
+    private static final Logger log = LoggerFactory.getLogger(CallbackThreads.class);
+
+    private final String name;
+    private final long lookNanos;
+    private final AtomicBoolean watching = new AtomicBoolean();
+    private final AtomicLong begun = new AtomicLong();
+
+    /**
+     * None yet; they come with the tasks.
+     *
+     * @param name what the threads are called, with numbers behind it
+     * @param threads makes them
+     */
+    public CallbackThreads(String name, ThreadFactory threads) {
+        this(name, threads, LOOK_NANOS);
+    }
+
+    /** The watching thread makes up for a lost wake-up. Tests keep it away with a long pause between its looks. */
+    CallbackThreads(String name, ThreadFactory threads, long lookNanos) {
+        super(THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new CallbackQueue(), threads);
+        this.name = name;
+        this.lookNanos = lookNanos;
+        allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        enqueue(task);
+        wake();
+    }
+
+    /**
+     * These threads, for the nodes of one loop. A wake-up costs more than most callbacks. So the loop first runs the few tasks that it
+     * already has, and then wakes a thread once.
+     */
+    public BatchingExecutor from(EventLoop loop) {
+        return new FromLoop(loop);
+    }
+
+    /** Its fields belong to the loop. */
+    private final class FromLoop implements BatchingExecutor {
+        private final EventLoop loop;
+        private final SpinWait reply = new SpinWait(System::nanoTime);
+
+        /** Whether a wake-up is among the loop's tasks. */
+        private boolean due;
+
+        private final TokenBucket newsWakes = new TokenBucket(NEWS_WAKES);
+
+        /** Whether a wake-up for news is scheduled. */
+        private boolean gathering;
+
+        private int repliesDue;
+        private long wokenAt = System.nanoTime() - BEHIND_WAKE_NANOS;
+
+        FromLoop(EventLoop loop) {
+            this.loop = loop;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            submit(task, 0);
+        }
+
+        @Override
+        public void executeForReply(Runnable task) {
+            submit(task, 1);
+        }
+
+        @Override
+        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, the watching thread wakes one.
+        public void executeForNews(Runnable task) {
+            if (!loop.inEventLoop() || loop.isShuttingDown() || due) {
+                execute(task);
+            } else if (gathering) {
+                enqueue(task);
+            } else if (newsWakes.open(System.nanoTime())) {
+                newsWakes.spend(1);
+                execute(task);
+            } else {
+                gathering = true;
+                enqueue(task);
+                loop.schedule(this::endGathering, NEWS_NANOS, TimeUnit.NANOSECONDS);
+            }
+        }
+
+        private void endGathering() {
+            gathering = false;
+            wake();
+        }
+
+        @Override
+        public void flush() {
+            wake();
+        }
+
+        private void submit(Runnable task, int replies) {
+            enqueue(task);
+            if (!loop.inEventLoop() || loop.isShuttingDown() || !(loop instanceof SingleThreadEventExecutor tasks)) {
+                wake();
+                return;
+            }
+            if (tasks.pendingTasks() > MAX_TASKS_AHEAD && System.nanoTime() - wokenAt >= BEHIND_WAKE_NANOS) {
+                wake();
+                wokenAt = System.nanoTime();
+            }
+            repliesDue += replies;
+            if (!due) {
+                due = true;
+                loop.execute(this::endBatch);
+            }
+        }
+
+        private void endBatch() {
+            due = false;
+            wake();
+            // Several replies are better sent together.
+            if (repliesDue == 1 && loop instanceof SingleThreadEventExecutor tasks) {
+                reply.until(() -> tasks.pendingTasks() > 0);
+            }
+            repliesDue = 0;
+        }
+    }
+
+    private void wake() {
+        queue().wake();
+    }
+
+    private CallbackQueue queue() {
+        return (CallbackQueue) getQueue();
+    }
+
+    private void enqueue(Runnable task) {
+        super.execute(task);
+        if (!getQueue().isEmpty() && watching.compareAndSet(false, true)) {
+            getThreadFactory().newThread(this::watch).start();
+        }
+    }
+
+    @Override
+    protected void beforeExecute(Thread thread, Runnable task) {
+        begun.incrementAndGet();
+    }
+
+    /** Looks as long as tasks wait. */
+    private void watch() {
+        long before;
+        do {
+            before = begun.get();
+            LockSupport.parkNanos(lookNanos);
+            if (begun.get() == before && !getQueue().isEmpty()) {
+                if (queue().hasSleepers()) {
+                    wake();
+                } else {
+                    grow();
+                }
+            }
+        } while (!getQueue().isEmpty() || !mayEnd(begun.get() - before));
+    }
+
+    /** Unless tasks keep coming, or one has come at the last moment, and nobody else has begun to watch. */
+    private boolean mayEnd(long tasks) {
+        // Setting it interrupts all idle threads.
+        if (getCorePoolSize() != THREADS) {
+            setCorePoolSize(THREADS);
+        }
+        if (tasks > BUSY_TASKS && !isShutdown()) {
+            return false;
+        }
+        watching.set(false);
+        return getQueue().isEmpty() || !watching.compareAndSet(false, true);
+    }
+
+    /** By half of what there is, so that it takes half a second to the bound; no more than there are tasks for. */
+    private void grow() {
+        int threads = getPoolSize();
+        int more = Math.min(threads + Math.max(1, threads / 2), MAX_THREADS);
+        if (more > threads) {
+            setCorePoolSize(more);
+        } else if (threads == MAX_THREADS) {
+            log.warn(
+                    "all {} threads named {}-... are blocked inside callbacks of applications, and {} tasks wait for one",
+                    threads,
+                    name,
+                    getQueue().size());
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.hearsay.net.callback;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.net.Await;
+import dev.hearsay.node.callback.BatchingExecutor;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** As many threads as the applications' code needs to go on, and no more. */
+class CallbackThreadsTest {
+    private final CallbackThreads threads = new CallbackThreads("test", new DefaultThreadFactory("test", true));
+
+    @AfterEach
+    void stop() {
+        threads.shutdownNow();
+    }
+
+    @Test
+    void tasks_from_a_loop_run_even_if_the_loop_waits_for_them() throws Exception {
+        EventLoop loop = new DefaultEventLoop();
+        try {
+            Executor batching = threads.from(loop);
+            // The first tasks start threads; the later ones find them asleep.
+            for (int i = 0; i < 2 * CallbackThreads.THREADS; i++) {
+                assertTrue(loop.submit(() -> CompletableFuture.supplyAsync(() -> true, batching)
+                                .get(20, TimeUnit.SECONDS))
+                        .get());
+            }
+        } finally {
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    @Test
+    void news_beyond_the_wake_ups_that_a_loop_spends_at_once_arrives_without_the_watching_thread() throws Exception {
+        CallbackThreads unwatched =
+                new CallbackThreads("test", new DefaultThreadFactory("test", true), TimeUnit.DAYS.toNanos(1));
+        // Or an idle thread would wake up to end, and find the task.
+        unwatched.setKeepAliveTime(1, TimeUnit.DAYS);
+        EventLoop loop = new DefaultEventLoop();
+        try {
+            BatchingExecutor batching = unwatched.from(loop);
+            for (int i = 0; i < 2 * CallbackThreads.NEWS_WAKES; i++) {
+                CountDownLatch heard = new CountDownLatch(1);
+                loop.execute(() -> batching.executeForNews(heard::countDown));
+                assertTrue(heard.await(20, TimeUnit.SECONDS), "news " + i);
+            }
+        } finally {
+            unwatched.shutdownNow();
+            loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    @Test
+    void a_thousand_short_tasks_at_once_run_on_few_threads() throws Exception {
+        CountDownLatch done = new CountDownLatch(1_000);
+        for (int i = 0; i < 1_000; i++) {
+            threads.execute(done::countDown);
+        }
+
+        assertTrue(done.await(20, TimeUnit.SECONDS));
+        // On a machine that stands still for a while, some are added.
+        assertTrue(threads.getLargestPoolSize() <= 16, threads::toString);
+    }
+
+    @Test
+    void tasks_that_wait_for_later_ones_get_threads_which_end_when_idle() throws Exception {
+        int count = 100;
+        CountDownLatch all = new CountDownLatch(count);
+        CountDownLatch done = new CountDownLatch(count);
+        for (int i = 0; i < count; i++) {
+            threads.execute(() -> {
+                all.countDown();
+                try {
+                    all.await();
+                    done.countDown();
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        }
+
+        assertTrue(done.await(20, TimeUnit.SECONDS), threads::toString);
+        threads.setKeepAliveTime(1, TimeUnit.MILLISECONDS);
+        Await.until(threads::toString, () -> threads.getPoolSize() == 0);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.hearsay.node;
+
+import dev.hearsay.api.Cluster.Listener;
+import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.UserEvent;
+import dev.hearsay.core.Event;
+import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One thing on its way to the listeners.
+ *
+ * @param event what the node said
+ * @param query how to answer it, if it is a query: the same for all listeners, as there is one answer
+ */
+record ListenerEvent(Event event, @Nullable ReceivedQuery query) {
+    /** Whether it concerns an application at all. */
+    static boolean concerns(Event event) {
+        return event instanceof Event.MemberEvent
+                || event instanceof Event.UserEvent
+                || event instanceof Event.ReachChanged;
+    }
+
+    /** Tells the listener from now on, as one of those. */
+    static Subscription subscribe(
+            Listener listener,
+            List<ListenerQueue<ListenerEvent>> listeners,
+            Callbacks callbacks,
+            AtomicLong dropped,
+            NodeLoop loop) {
+        AtomicReference<@Nullable ListenerQueue<ListenerEvent>> self = new AtomicReference<>();
+        ListenerQueue<ListenerEvent> queue = new ListenerQueue<>(
+                heard -> heard.tell(listener),
+                heard -> 1,
+                // A join reports every member in one turn, faster than any listener.
+                () -> Math.max(
+                        Listener.MAX_PENDING, 2L * loop.snapshot().members().size()),
+                callbacks,
+                dropped,
+                () -> listeners.remove(self.get()));
+        self.set(queue);
+        listeners.add(queue);
+        return queue;
+    }
+
+    void tell(Listener listener) {
+        if (event instanceof Event.MemberEvent about) {
+            listener.onEvent(ApiConversion.toApi(about));
+        } else if (event instanceof Event.UserEvent user) {
+            listener.onUserEvent(new UserEvent(user.name(), user.payload(), user.time(), user.coalesce()));
+        } else if (event instanceof Event.ReachChanged changed) {
+            listener.onReach(changed.reach());
+        } else if (query != null) {
+            listener.onQuery(query);
+        }
+    }
+
+    /** What it is, for a log. */
+    @Override
+    public String toString() {
+        return event.getClass().getSimpleName();
+    }
+}

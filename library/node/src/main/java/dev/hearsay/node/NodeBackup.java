@@ -1,0 +1,182 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.StateBackup;
+import dev.hearsay.api.StoreOverrun;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.core.state.Write;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.state.BackupFile;
+import dev.hearsay.node.state.BackupNotNow;
+import dev.hearsay.node.state.BackupWriter;
+import dev.hearsay.node.state.StateImport;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Exports and imports a node's shared state, and paces an import by what the node can send and save. */
+final class NodeBackup implements StateBackup, StateImport.Target {
+    private static final Logger log = LoggerFactory.getLogger(NodeBackup.class);
+
+    /** One round of spreading, by default. */
+    private static final long PAUSE_MILLIS = 10;
+
+    /** How often a batch waits for a backlog that is half full. Then it goes ahead, or busy writers could stall an import for ever. */
+    private static final int MOST_PAUSES = 100;
+
+    private static final Write.Restore NOTHING = new Write.Restore(List.of(), false);
+
+    /** The outcome of a batch, and the bytes that wait to be sent after it. */
+    private record Written(int entries, long backlogBytes) {}
+
+    private final NodeCluster<?> cluster;
+    private final NodeSharedState state;
+    private final AtomicBoolean importing = new AtomicBoolean();
+
+    NodeBackup(NodeCluster<?> cluster, NodeSharedState state) {
+        this.cluster = cluster;
+        this.state = state;
+    }
+
+    @Override
+    public long exportTo(OutputStream out) throws IOException {
+        requireNonNull(out, "out is null");
+        checkReady();
+        long wallMillis = wallMillis();
+        BackupWriter backup = new BackupWriter(out, wallMillis);
+        for (Entry entry : entries().values()) {
+            if (entry.holds(wallMillis)) {
+                backup.write(entry);
+            }
+        }
+        return backup.finish();
+    }
+
+    @Override
+    public long exportTo(Path file) throws IOException {
+        return BackupFile.save(requireNonNull(file, "file is null"), this::exportTo);
+    }
+
+    @Override
+    public CompletableFuture<Imported> importFrom(InputStream in, Existing existing) throws IOException {
+        requireNonNull(in, "in is null");
+        requireNonNull(existing, "existing is null");
+        checkReady();
+        if (!importing.compareAndSet(false, true)) {
+            throw new BackupNotNow("another import is running on this member: try again when it has ended");
+        }
+        StateImport checked;
+        try {
+            checked = StateImport.check(in, this, existing == Existing.OVERWRITE);
+        } catch (IOException | RuntimeException | Error e) {
+            importing.set(false);
+            throw e;
+        }
+        CompletableFuture<Imported> result = cluster.promise();
+        var unused = checked.write(result::isCancelled).whenComplete((imported, failure) -> {
+            importing.set(false);
+            if (failure == null) {
+                log.info(
+                        "node '{}' has imported a backup of {}: {} entries written, {} unchanged, {} expired",
+                        cluster.name(),
+                        imported.taken(),
+                        imported.written(),
+                        imported.unchanged(),
+                        imported.expired());
+                cluster.complete(result, imported);
+            } else {
+                log.warn(
+                        "node '{}': {}", cluster.name(), Promises.cause(failure).getMessage());
+                cluster.fail(result, Promises.cause(failure));
+            }
+        });
+        return result;
+    }
+
+    private void checkReady() {
+        if (cluster.driver.onLoop()) {
+            throw new IllegalStateException(
+                    "a backup would block this thread, which runs the node itself: use another one");
+        }
+        if (!config().enabled()) {
+            throw new IllegalStateException("this node takes no part in shared state");
+        }
+        if ("1".equals(state.stats().get("fetching"))) {
+            throw new BackupNotNow("this member is still fetching the shared state: try again when it has caught up");
+        }
+    }
+
+    @Override
+    public StateConfig config() {
+        return state.config();
+    }
+
+    @Override
+    public long wallMillis() {
+        return cluster.driver.wallMillis();
+    }
+
+    @Override
+    public NavigableMap<EntryId, Entry> entries() {
+        return state.published();
+    }
+
+    @Override
+    public void execute(Runnable action) {
+        cluster.onExecutor(action);
+    }
+
+    @Override
+    public CompletableFuture<Integer> write(Write.Restore batch) {
+        return writeWhenAdmitted(batch)
+                .thenCompose(
+                        written -> drain(written.backlogBytes(), MOST_PAUSES).thenApply(drained -> written.entries()));
+    }
+
+    /** Waits until half of the backlog is free, so that the application's own writes are admitted. */
+    private CompletableFuture<Void> drain(long backlogBytes, int pauses) {
+        if (pauses == 0 || backlogBytes <= config().maxBacklogBytes() / 2) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return pause(PAUSE_MILLIS)
+                .thenCompose(over -> writeWhenAdmitted(NOTHING))
+                .thenCompose(now -> drain(now.backlogBytes(), pauses - 1));
+    }
+
+    private CompletableFuture<Written> writeWhenAdmitted(Write.Restore batch) {
+        return state.write(() -> batch, NodeBackup::written).exceptionallyCompose(failure -> {
+            Throwable cause = Promises.cause(failure);
+            if (!(cause instanceof StateOverrun || cause instanceof StoreOverrun)) {
+                return CompletableFuture.failedFuture(cause);
+            }
+            long millis = cause instanceof StateOverrun overrun ? overrun.retryAfterMillis() : 0;
+            return pause(Math.max(PAUSE_MILLIS, millis)).thenCompose(over -> writeWhenAdmitted(batch));
+        });
+    }
+
+    private static Written written(List<Entry> entries, SharedState core, long now) {
+        return new Written(
+                (int) entries.stream().filter(entry -> !entry.deleted()).count(),
+                core.vitals().backlog());
+    }
+
+    private CompletableFuture<Void> pause(long millis) {
+        CompletableFuture<Void> over = cluster.promise();
+        cluster.command(() ->
+                cluster.driver.schedule(() -> cluster.complete(over, null), TimeUnit.MILLISECONDS.toNanos(millis)));
+        return over;
+    }
+}

@@ -1,0 +1,840 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Keys;
+import dev.hearsay.api.QueryListener;
+import dev.hearsay.api.QueryRequest;
+import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.api.State;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.api.topic.Topic;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Node;
+import dev.hearsay.core.Suspected;
+import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.FallbackExecutor;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.callback.RejectedCalls;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.join.JoinRun;
+import dev.hearsay.node.join.RetryJoin;
+import dev.hearsay.node.join.Seed;
+import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.Links;
+import dev.hearsay.node.partition.Host;
+import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.MemberView;
+import dev.hearsay.node.runtime.Mismatch;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.ReachAdvice;
+import dev.hearsay.node.runtime.Reading;
+import dev.hearsay.node.runtime.Readings;
+import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.state.StateStore;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
+import dev.hearsay.wire.WireConfig;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node as the application sees it, whatever drives it: posts commands to the node's loop, reads its snapshot, hands its
+ * events to the listeners.
+ *
+ * @param <D> the driver
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The second future of a whenComplete is of no use to anybody.
+public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
+    private final NodeSetup setup;
+    /** What drives the node. */
+    protected final D driver;
+
+    private final ClusterKeys keys;
+    private final SerfLayer serf;
+    private final RetryJoin retryJoin;
+    private final Queue<CompletableFuture<JoinResult>> joins = new ConcurrentLinkedQueue<>();
+    private final NodeSharedState state;
+    private final List<ListenerQueue<ListenerEvent>> listeners = new CopyOnWriteArrayList<>();
+    /** What slow listeners have missed. */
+    protected final AtomicLong listenerDropped = new AtomicLong();
+
+    /** How the application is called. */
+    private final Callbacks callbacks;
+
+    private final RejectedCalls rejected;
+    private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
+    private final Shutdown shutdown;
+    private final CompletableFuture<Void> closed;
+    /** What callers wait for; fails when the node stops first. */
+    private final Promises promises;
+
+    private volatile @Nullable MemberView view;
+    private volatile @Nullable NodePartitions partitions;
+
+    /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
+    private volatile @Nullable NodeServices services;
+
+    private volatile @Nullable Links links;
+    private volatile @Nullable Requests requests;
+    private volatile @Nullable NodeTopics topics;
+
+    /**
+     * What a node is made of.
+     *
+     * @param <D> the driver
+     */
+    public interface Parts<D extends NodeLoop> {
+        /** The driver, of a node that has not begun. */
+        D driver(NodeHost host);
+
+        /** Where the node keeps its shared state; null: nowhere. Asked for when there is a driver. */
+        @Nullable StateStore store();
+    }
+
+    /** Puts a node together; the driver begins later. */
+    protected NodeCluster(NodeSetup setup, Parts<D> parts) {
+        this.setup = setup;
+        this.driver = parts.driver(new Surroundings());
+        this.closed = driver.promise();
+        this.shutdown = new Shutdown(driver);
+        Callbacks given = setup.callbacks();
+        FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
+        this.rejected = new RejectedCalls(setup.name(), driver);
+        this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
+        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
+        this.keys = new ClusterKeys(this, driver, setup);
+        this.serf = new SerfLayer(this, keys, new NameVotes(this, driver));
+        this.retryJoin = new RetryJoin(setup, driver, this::resolve, this::onExecutor);
+        this.state = new NodeSharedState(this, setup.state(), parts.store());
+    }
+
+    // ---- what drivers differ in
+
+    /** The addresses of a seed, at least one; completes on any thread, exceptionally with {@link Seed.Unresolved} if there are none. */
+    protected abstract CompletableFuture<List<Address>> resolve(Seed seed);
+
+    /** Makes what runs the health checks. Called at most once, on any thread. */
+    protected abstract CheckRunner checkRunner();
+
+    /** On the loop: opens the connection of a link. See {@link Connection.Dialer}. */
+    protected abstract Connection dial(Address to, Connection.Listener listener);
+
+    /** On the loop: the node says something, before the application hears of it. */
+    protected void onSaid(Event event) {}
+
+    /** On the loop: the node has said what it had to say. */
+    protected void onAllSaid() {}
+
+    /** On the loop: the node is about to leave. */
+    protected void onLeave() {}
+
+    /** On the loop: an event about what the layer above said; there is none with Serf. */
+    protected void onUpper(Event event) {}
+
+    /** The node has stopped: what is still to be done before it is closed. */
+    protected CompletableFuture<Void> onStop() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** The node has stopped, and what it keeps is closed; completes when its threads have ended, too, never with a failure. */
+    protected CompletableFuture<Void> onClosed() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** What became of what the node keeps beyond its process, by name; any thread. */
+    protected Map<String, Long> kept() {
+        return Map.of();
+    }
+
+    // ---- what applications see
+
+    @Override
+    public ClusterMember self() {
+        return ApiConversion.toApi(driver.snapshot().self());
+    }
+
+    @Override
+    public List<ClusterMember> members() {
+        return currentView().ordered();
+    }
+
+    @Override
+    public Optional<ClusterMember> member(String name) {
+        return currentView().find(requireNonNull(name, "name is null"));
+    }
+
+    @Override
+    public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
+        List<Seed> parsed = Seed.parse(checkSeeds(seeds), setup.port());
+        CompletableFuture<JoinResult> result = promise();
+        JoinRun run = new JoinRun(driver, setup, parsed, replay, done -> complete(result, done));
+        result.whenComplete((done, failure) -> {
+            if (failure != null) {
+                driver.execute(run::abandon);
+            }
+        });
+        joins.removeIf(CompletableFuture::isDone);
+        joins.add(result);
+        command(() -> run.start(this::resolve));
+        return result;
+    }
+
+    /** Whether the node may not have met the cluster yet; any thread. */
+    private boolean joining() {
+        return retryJoin.inFirstRound()
+                || joins.stream().anyMatch(join -> !join.isDone())
+                || (partitions != null && partitions.held());
+    }
+
+    @Override
+    public void seeds(Seeds seeds) {
+        command(retryJoin.begin(requireNonNull(seeds, "seeds is null")));
+    }
+
+    @Override
+    public Subscription listen(Listener listener) {
+        return ListenerEvent.subscribe(
+                requireNonNull(listener, "listener is null"), listeners, callbacks, listenerDropped, driver);
+    }
+
+    @Override
+    public CompletableFuture<Void> tags(Map<String, String> tags) {
+        return updateMeta(Tags.encode(checkTags(tags), Capability.ours(setup.config(), setup.state())));
+    }
+
+    @Override
+    public CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
+        Map<String, String> added = Map.copyOf(checkTags(requireNonNull(set, "set is null")));
+        List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
+        CompletableFuture<Void> result = promise();
+        command(() -> {
+            boolean changed = attempt(result, (node, now, out) -> {
+                Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
+                removed.forEach(tags::remove);
+                tags.putAll(added);
+                node.updateMeta(Tags.encode(tags, Capability.ours(setup.config(), setup.state())), now, out);
+            });
+            if (changed) {
+                driver.publish();
+                complete(result, null);
+            }
+        });
+        return result;
+    }
+
+    /** Announces other metadata. */
+    protected final CompletableFuture<Void> updateMeta(Bytes meta) {
+        CompletableFuture<Void> result = promise();
+        command(() -> {
+            driver.turn((node, now, out) -> node.updateMeta(meta, now, out));
+            driver.publish();
+            complete(result, null);
+        });
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Void> leave() {
+        CompletableFuture<Void> result = promise();
+        shutdown.whenLeft(() -> complete(result, null));
+        command(() -> handOverAndLeave(Long.MAX_VALUE));
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Void> announceRestart(Duration within) {
+        int seconds = restartSeconds(within);
+        CompletableFuture<Void> result = promise();
+        if (!wire().serf()) {
+            fail(result, new IllegalStateException("on bare memberlist nobody would understand it: use leave"));
+            return result;
+        }
+        shutdown.whenLeft(() -> complete(result, null));
+        command(() -> prepareGoodbye(() -> {
+            boolean said = attempt(
+                    result,
+                    (node, now, out) ->
+                            node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out));
+            if (said) {
+                driver.publish();
+            }
+        }));
+        return result;
+    }
+
+    @Override
+    public Subscription beforeLeave(Runnable action) {
+        beforeLeave.add(requireNonNull(action, "action is null"));
+        return () -> beforeLeave.remove(action);
+    }
+
+    /** Runs the actions of {@link #beforeLeave}, and the goodbye once a member that stays has the shared state, with what they write. */
+    private void prepareGoodbye(Runnable goodbye) {
+        for (Runnable action : beforeLeave) {
+            try {
+                action.run();
+            } catch (RuntimeException e) {
+                callbacks.failures().failed("beforeLeave", e);
+            }
+        }
+        command(() -> state.handOff(shutdown.handoffNanos(), goodbye));
+    }
+
+    /** The time in whole seconds, rounded up. */
+    private static int restartSeconds(Duration within) {
+        boolean positive = !requireNonNull(within, "within is null").isNegative() && !within.isZero();
+        if (!positive || within.compareTo(Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS)) > 0) {
+            throw new IllegalArgumentException("within is " + within + ": must be more than zero, and at most "
+                    + Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS));
+        }
+        return (int) within.plusNanos(999_999_999).toSeconds();
+    }
+
+    /** A closing node works on while it hands its partitions over, because that takes requests. */
+    private boolean refusesCalls() {
+        return shutdown.begun() && (partitions == null || !partitions.handingOver());
+    }
+
+    private void handOverAndLeave(long atMostNanos) {
+        if (partitions == null) {
+            prepareGoodbye(this::sayGoodbye);
+        } else {
+            partitions.leave(atMostNanos, () -> command(() -> prepareGoodbye(this::sayGoodbye)));
+        }
+    }
+
+    private void sayGoodbye() {
+        onLeave();
+        driver.turn((node, now, out) -> node.leave(now, out));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
+        requireNonNull(name, "name is null");
+        CompletableFuture<Boolean> result = promise();
+        command(() -> {
+            boolean[] known = new boolean[1];
+            driver.turn((node, now, out) -> known[0] = node.forceLeave(name, prune, now, out));
+            driver.publish();
+            complete(result, known[0]);
+        });
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Void> event(String name, byte[] payload, boolean coalesce) {
+        requireNonNull(name, "name is null");
+        Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
+        return attempt((node, now, out) -> node.fire(name, content, coalesce, now, out));
+    }
+
+    @Override
+    public CompletableFuture<QueryResult> query(QueryRequest request, QueryListener listener) {
+        return serf.ask(requireNonNull(request, "request is null"), requireNonNull(listener, "listener is null"));
+    }
+
+    @Override
+    public Partitions.Builder partitions() {
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no partitions on bare memberlist: use PartitionMap.of");
+        }
+        synchronized (setup) {
+            if (partitions == null) {
+                partitions = new NodePartitions(
+                        new Host(
+                                this,
+                                name(),
+                                driver,
+                                callbacks,
+                                promises,
+                                setup.messages(),
+                                (member, onGone) -> links().checkGone(member, onGone)),
+                        this::joining);
+            }
+            return partitions.builder();
+        }
+    }
+
+    @Override
+    public Keys keys() {
+        return keys;
+    }
+
+    @Override
+    public State state() {
+        return state.orThrow(!setup.bare());
+    }
+
+    @Override
+    public <T> Topic<T> topic(String name, Codec<T> codec) {
+        requireNonNull(name, "name is null");
+        requireNonNull(codec, "codec is null");
+        return nodeTopics().topic(name, codec);
+    }
+
+    @Override
+    public Services services() {
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no services on bare memberlist");
+        }
+        return nodeServices();
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        checkCall(member, type, payload);
+        return requests().request(member, type, payload);
+    }
+
+    @Override
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        checkCall(member, type, payload);
+        return requests().send(member, type, payload);
+    }
+
+    @Override
+    public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        requireNonNull(type, "type is null");
+        requireNonNull(handler, "handler is null");
+        return requests().register(type, handler);
+    }
+
+    private static void checkCall(String member, RequestType<?, ?> type, Object payload) {
+        requireNonNull(member, "member is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
+    }
+
+    private Requests requests() {
+        Requests made = requests;
+        if (made != null) {
+            return made;
+        }
+        if (setup.bare()) {
+            throw new IllegalStateException("there are no requests on bare memberlist");
+        }
+        synchronized (setup) {
+            if (requests == null) {
+                Requests fresh = new Requests(links(), promises, callbacks);
+                fresh.register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
+                NodePartitions.assist(this, fresh, this::joining);
+                requests = fresh;
+            }
+            return requests;
+        }
+    }
+
+    /** Returns the links to other members, which belong to the loop. Any thread. */
+    protected final Links links() {
+        Links made = links;
+        if (made != null) {
+            return made;
+        }
+        synchronized (setup) {
+            if (links == null) {
+                links = new Links(driver, setup, this::dial, this::receiver);
+            }
+            return links;
+        }
+    }
+
+    private Links.Receiver receiver(Frame.Kind kind) {
+        return switch (kind) {
+            case CALL, BULK_CALL, MESSAGE -> requests();
+            case TOPIC -> nodeTopics().router();
+        };
+    }
+
+    private NodeTopics nodeTopics() {
+        NodeTopics made = topics;
+        if (made != null) {
+            return made;
+        }
+        synchronized (setup) {
+            if (topics == null) {
+                topics = new NodeTopics(this, setup.messages());
+            }
+            return topics;
+        }
+    }
+
+    /** On the loop: the instances of these services have changed. */
+    final void onServicesChanged(Set<String> names) {
+        if (partitions != null) {
+            partitions.onServicesChanged(names);
+        }
+    }
+
+    private NodeServices nodeServices() {
+        NodeServices made = services;
+        if (made != null) {
+            return made;
+        }
+        synchronized (setup) {
+            if (services == null) {
+                services = new NodeServices(this, checkRunner());
+            }
+            return services;
+        }
+    }
+
+    @Override
+    public CompletableFuture<Optional<Coordinate>> coordinate(String member) {
+        requireNonNull(member, "member is null");
+        return ask((node, now) -> Optional.ofNullable(node.coordinate(member)));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Coordinate>> coordinates() {
+        return ask(Figures::coordinates);
+    }
+
+    @Override
+    public CompletableFuture<Optional<Duration>> roundTrip(String one, String other) {
+        requireNonNull(one, "one is null");
+        requireNonNull(other, "other is null");
+        return ask((node, now) -> estimate(node, one, other));
+    }
+
+    /** On the loop: the round trip between two members, if their coordinates tell it. */
+    static Optional<Duration> estimate(Node node, String one, String other) {
+        Coordinate from = node.coordinate(one);
+        Coordinate to = node.coordinate(other);
+        return from == null || to == null || !from.compatible(to)
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
+    }
+
+    @Override
+    public CompletableFuture<OptionalDouble> phi(String member) {
+        requireNonNull(member, "member is null");
+        return ask((node, now) -> {
+            Double phi = Figures.phi(node, now).get(member);
+            return phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi);
+        });
+    }
+
+    @Override
+    public CompletableFuture<List<Suspected>> suspicions() {
+        return ask(Suspected::of);
+    }
+
+    @Override
+    public CompletableFuture<Map<String, Double>> phi() {
+        return ask(Figures::phi);
+    }
+
+    final <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
+        CompletableFuture<T> result = promise();
+        command(() -> driver.turn((node, now, out) -> complete(result, question.apply(node, now))));
+        return result;
+    }
+
+    @Override
+    public WireConfig wire() {
+        return driver.wire();
+    }
+
+    @Override
+    public void wire(UnaryOperator<WireConfig> change) {
+        requireNonNull(change, "change is null");
+        driver.wire(before -> requireNonNull(change.apply(before), "change has returned null"));
+    }
+
+    @Override
+    public Map<String, String> stats() {
+        return Figures.print(figures());
+    }
+
+    /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
+    public final Map<String, Object> figures() {
+        Map<String, Object> figures =
+                Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
+        if (links != null) {
+            links.counters().addTo(figures);
+        }
+        if (topics != null) {
+            topics.router().addFigures(figures);
+        }
+        return figures;
+    }
+
+    /** Hands out a reading at once and then each second. The reader runs on the loop, and must not block. */
+    public final Subscription readEachSecond(Consumer<Reading> reader) {
+        Readings readings = new Readings(driver, state, reader);
+        command(readings::begin);
+        return readings;
+    }
+
+    @Override
+    public CompletableFuture<Void> closed() {
+        return closed;
+    }
+
+    @Override
+    public void close() {
+        // The other half of the time is for the goodbye.
+        shutdown.begin(() -> handOverAndLeave(shutdown.goodbyeNanos() / 2), stop -> {
+            if (partitions != null && partitions.closingNanos() > 0) {
+                partitions.afterClosedMaps(() -> driver.execute(stop));
+            } else {
+                stop.run();
+            }
+        });
+    }
+
+    /**
+     * Has {@link #close()} say goodbye first, as {@link #leave()} does, for at most that long; zero, the default: it stops at once.
+     *
+     * @throws IllegalArgumentException if it is negative
+     */
+    public final void leaveOnClose(Duration atMost) {
+        shutdown.goodbyeWithin(atMost);
+    }
+
+    /** How long {@link #close()} may take to hand over and say goodbye before it stops the node, in nanoseconds. */
+    protected final long goodbyeNanos() {
+        return Math.max(shutdown.goodbyeNanos(), partitions == null ? 0 : partitions.closingNanos());
+    }
+
+    /** Name, bound port and status, for a log. */
+    @Override
+    public String toString() {
+        return setup.name() + " at " + driver.snapshot().self().address() + (closed.isDone() ? " (closed)" : "");
+    }
+
+    private MemberView currentView() {
+        // Two readers may both convert a new snapshot: harmless, and cheaper than a lock for all.
+        MemberView current = MemberView.of(driver.snapshot(), view);
+        view = current;
+        return current;
+    }
+
+    /** Has the loop do something, unless the node has stopped: then the caller's promise fails. */
+    protected final void command(Runnable action) {
+        driver.execute(() -> {
+            if (!driver.stopped()) {
+                action.run();
+            }
+        });
+    }
+
+    /** A future that a caller waits for; it fails when the node is or becomes closed. */
+    protected final <T> CompletableFuture<T> promise() {
+        return promises.make();
+    }
+
+    /** Whoever waits for it goes on at once; what hangs on it runs where the application wants it. */
+    protected final <T> void complete(CompletableFuture<T> future, @Nullable T value) {
+        promises.complete(future, value);
+    }
+
+    /** Fails it, likewise. */
+    protected final void fail(CompletableFuture<?> future, Throwable failure) {
+        promises.fail(future, failure);
+    }
+
+    /** Runs application code where the application wants it. */
+    protected final void onExecutor(Runnable action) {
+        promises.run(action);
+    }
+
+    /** The node's name. */
+    protected final String name() {
+        return setup.name();
+    }
+
+    /** How the application is called. */
+    protected final Callbacks callbacks() {
+        return callbacks;
+    }
+
+    /** What the cluster shares, for the driver that tells it when the node begins. */
+    protected final NodeSharedState shared() {
+        return state;
+    }
+
+    final SerfLayer serf() {
+        return serf;
+    }
+
+    /** Has the node do something that it may refuse, by throwing; completes when it has. */
+    protected final CompletableFuture<Void> attempt(NodeLoop.Input input) {
+        CompletableFuture<Void> result = promise();
+        command(() -> {
+            if (attempt(result, input)) {
+                complete(result, null);
+            }
+        });
+        return result;
+    }
+
+    /** The same on the loop; returns whether the node has done it, and else fails the promise. */
+    protected final boolean attempt(CompletableFuture<?> promise, NodeLoop.Input input) {
+        boolean[] refused = new boolean[1];
+        driver.turn((node, now, out) -> {
+            try {
+                input.apply(node, now, out);
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                refused[0] = true;
+                fail(promise, e);
+            }
+        });
+        return !refused[0];
+    }
+
+    /** The same tags, if there is no null in them: whoever gives one wants to know where it is. */
+    private static Map<String, String> checkTags(Map<String, String> tags) {
+        requireNonNull(tags, "tags is null").forEach((key, value) -> {
+            requireNonNull(key, "a key in tags is null");
+            requireNonNull(value, () -> "the value of '" + key + "' in tags is null");
+        });
+        return tags;
+    }
+
+    /** The same seeds, likewise. */
+    private static Collection<String> checkSeeds(Collection<String> seeds) {
+        requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
+        return seeds;
+    }
+
+    /** Takes what the node says, on its loop: some of it is for the application's listeners, the rest for a part of this. */
+    private final class Surroundings implements NodeHost {
+        @Override
+        public Connection.Listener onLink(Connection connection) {
+            return links().accept(connection);
+        }
+
+        @Override
+        public boolean onState(Event event) {
+            if (event instanceof Event.StateChanged change) {
+                Entry entry = change.after() == null ? change.before() : change.after();
+                if (entry != null && entry.id().kind() == StateKind.FACT) {
+                    nodeServices().onFact(entry.id());
+                    if (topics != null) {
+                        topics.onFact(entry.id());
+                    }
+                }
+            }
+            return state.on(event);
+        }
+
+        @Override
+        public void onTurnEnd() {
+            state.endTurn();
+            if (services != null) {
+                services.endTurn();
+            }
+        }
+
+        @Override
+        public void onEvents(List<Event> events) {
+            if (links != null) {
+                links.onEvents(events);
+            }
+            if (services != null) {
+                services.onEvents(events);
+            }
+            if (topics != null) {
+                topics.onEvents(events);
+            }
+            List<ListenerEvent> news = new ArrayList<>(events.size());
+            for (Event event : events) {
+                onSaid(event);
+                if (partitions != null && event instanceof Event.MemberEvent) {
+                    partitions.onMembersChanged();
+                }
+                if (event instanceof Event.ReachChanged changed) {
+                    ReachAdvice.tell(name(), changed, driver.snapshot().live());
+                }
+                ReceivedQuery query = serf.on(event);
+                if (query != null || ListenerEvent.concerns(event)) {
+                    news.add(new ListenerEvent(event, query));
+                } else if (event instanceof Event.LeaveCompleted) {
+                    tell(news);
+                    shutdown.onLeft();
+                } else if (event instanceof Event.MergeRefused refused) {
+                    Mismatch.refused(name(), refused);
+                } else {
+                    onUpper(event);
+                }
+            }
+            tell(news);
+            onAllSaid();
+            retryJoin.onChange();
+        }
+
+        private void tell(List<ListenerEvent> news) {
+            listeners.forEach(listener -> listener.offerNews(news));
+            news.clear();
+        }
+
+        @Override
+        public void onStopped(@Nullable Throwable cause) {
+            shutdown.onStopped();
+            CompletableFuture<Void> released =
+                    partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
+            promises.close();
+            if (links != null) {
+                links.stop();
+            }
+            if (requests != null) {
+                requests.stop();
+            }
+            if (services != null) {
+                services.stop();
+            }
+            if (topics != null) {
+                topics.router().stop();
+            }
+            onStop().thenCombine(state.close(), (a, b) -> b)
+                    .thenCombine(released, (a, b) -> b)
+                    .thenRun(rejected::close)
+                    .thenCompose(ignored -> onClosed())
+                    .thenRun(() -> {
+                        if (cause == null) {
+                            complete(closed, null);
+                        } else {
+                            fail(closed, cause);
+                        }
+                    });
+        }
+    }
+}

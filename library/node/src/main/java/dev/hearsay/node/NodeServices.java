@@ -1,0 +1,283 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Registration;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Node;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.service.Catalog;
+import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.service.Listing;
+import dev.hearsay.node.service.Registry;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
+final class NodeServices implements Services {
+    private final NodeCluster<?> cluster;
+    private final Catalog catalog;
+    private final Registry registry;
+    private final List<Watch> watches = new CopyOnWriteArrayList<>();
+    private final AtomicLong draws;
+
+    NodeServices(NodeCluster<?> cluster, CheckRunner runner) {
+        this.cluster = cluster;
+        this.catalog = new Catalog(cluster.driver, names -> {
+            cluster.onServicesChanged(names);
+            watches.forEach(watch -> watch.offer(names));
+        });
+        this.registry =
+                new Registry(cluster.driver, runner, cluster.shared().config().maxValueBytes());
+        this.draws = new AtomicLong(Prng.mix(cluster.name().hashCode() ^ cluster.driver.nanoTime()));
+    }
+
+    /** On the loop: a fact has been written or dropped. */
+    void onFact(EntryId id) {
+        catalog.factChanged(id, cluster.shared().entries());
+    }
+
+    /** On the loop: the node has said this. */
+    void onEvents(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about) {
+                catalog.memberChanged(about.member().name(), cluster.shared().entries());
+            }
+        }
+        endTurn();
+    }
+
+    /** On the loop: publishes what has changed. */
+    void endTurn() {
+        catalog.refresh(cluster.shared().entries());
+        registry.confirm(cluster.name());
+    }
+
+    /** On the loop: the node has stopped. */
+    void stop() {
+        registry.stop();
+    }
+
+    private Listing listing(String name) {
+        return catalog.listing(requireNonNull(name, "name is null"));
+    }
+
+    @Override
+    public List<String> names() {
+        return catalog.names();
+    }
+
+    @Override
+    public List<ServiceInstance> instances(String name) {
+        return listing(name).healthy();
+    }
+
+    @Override
+    public List<ServiceInstance> allInstances(String name) {
+        return listing(name).all();
+    }
+
+    @Override
+    public List<ServiceInstance> instancesOn(String member) {
+        return catalog.instancesOn(requireNonNull(member, "member is null"));
+    }
+
+    @Override
+    public List<CheckState> memberChecks(String member) {
+        return cluster.member(requireNonNull(member, "member is null"))
+                .map(catalog::checks)
+                .orElse(List.of());
+    }
+
+    @Override
+    public Optional<ServiceInstance> random(String name) {
+        return listing(name).at(Prng.mix(draws.incrementAndGet()));
+    }
+
+    @Override
+    public Optional<ServiceInstance> roundRobin(String name) {
+        return listing(name).next();
+    }
+
+    @Override
+    public CompletableFuture<Optional<ServiceInstance>> nearest(String name) {
+        List<ServiceInstance> instances = instances(name);
+        return cluster.ask((node, now) -> instances.stream()
+                .filter(instance -> instance.weight() > 0)
+                .min(Comparator.comparingLong(instance -> distance(node, instance.member()))));
+    }
+
+    private long distance(Node node, String member) {
+        if (member.equals(cluster.name())) {
+            return Long.MIN_VALUE;
+        }
+        return NodeCluster.estimate(node, cluster.name(), member)
+                .map(Duration::toNanos)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    @Override
+    public Cluster.Subscription watch(String name, Consumer<? super List<ServiceInstance>> listener) {
+        String folded = Catalog.fold(requireNonNull(name, "name is null"));
+        requireNonNull(listener, "listener is null");
+        AtomicReference<@Nullable List<ServiceInstance>> told = new AtomicReference<>();
+        Watch watch = new Watch(folded, names -> {
+            List<ServiceInstance> instances = instances(folded);
+            if (!instances.equals(told.getAndSet(instances))) {
+                listener.accept(instances);
+            }
+        });
+        watches.add(watch);
+        watch.offer(Collections.singleton(folded));
+        return watch.queue;
+    }
+
+    @Override
+    public Cluster.Subscription watchAll(Consumer<? super Set<String>> listener) {
+        Watch watch = new Watch(null, requireNonNull(listener, "listener is null"));
+        watches.add(watch);
+        return watch.queue;
+    }
+
+    @Override
+    public CompletableFuture<Void> register(Registration registration) {
+        requireNonNull(registration, "registration is null");
+        return run(() -> registry.register(registration, null));
+    }
+
+    @Override
+    public CompletableFuture<Void> registerInMaintenance(Registration registration, String reason) {
+        requireNonNull(registration, "registration is null");
+        requireNonNull(reason, "reason is null");
+        return run(() -> registry.register(registration, reason));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> deregister(String serviceId) {
+        requireNonNull(serviceId, "serviceId is null");
+        return call(() -> registry.deregister(serviceId));
+    }
+
+    @Override
+    public CompletableFuture<Void> addCheck(String serviceId, Check check) {
+        requireNonNull(serviceId, "serviceId is null");
+        requireNonNull(check, "check is null");
+        return run(() -> registry.addCheck(serviceId, check));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> removeCheck(String checkId) {
+        requireNonNull(checkId, "checkId is null");
+        return call(() -> registry.removeCheck(checkId));
+    }
+
+    @Override
+    public CompletableFuture<Void> report(String checkId, HealthStatus status, String output) {
+        requireNonNull(checkId, "checkId is null");
+        requireNonNull(status, "status is null");
+        requireNonNull(output, "output is null");
+        return run(() -> registry.report(checkId, status, output));
+    }
+
+    @Override
+    public CompletableFuture<Void> beginMaintenance(String serviceId, String reason) {
+        requireNonNull(serviceId, "serviceId is null");
+        requireNonNull(reason, "reason is null");
+        return run(() -> registry.maintenance(serviceId, reason));
+    }
+
+    @Override
+    public CompletableFuture<Void> endMaintenance(String serviceId) {
+        requireNonNull(serviceId, "serviceId is null");
+        return run(() -> registry.maintenance(serviceId, null));
+    }
+
+    @Override
+    public List<Registration> registrations() {
+        return registry.registrations();
+    }
+
+    @Override
+    public List<CheckState> localChecks() {
+        return registry.checks();
+    }
+
+    private CompletableFuture<Void> run(Runnable change) {
+        return call(() -> {
+            change.run();
+            return null;
+        });
+    }
+
+    private <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
+        CompletableFuture<T> promise = cluster.promise();
+        cluster.command(() -> {
+            try {
+                cluster.complete(promise, change.get());
+            } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException refused) {
+                cluster.fail(promise, refused);
+            }
+        });
+        return promise;
+    }
+
+    /** Collects changed names while its listener is busy, so at most one call waits and no change is lost. */
+    private final class Watch {
+        private final @Nullable String only;
+        private final ListenerQueue<String> queue;
+        private Set<String> pending = new TreeSet<>();
+        private boolean changed;
+
+        Watch(@Nullable String only, Consumer<? super Set<String>> listener) {
+            this.only = only;
+            this.queue = new ListenerQueue<>(
+                    cause -> take().ifPresent(listener),
+                    cause -> 1,
+                    1,
+                    cluster.callbacks(),
+                    new AtomicLong(),
+                    () -> watches.remove(this));
+        }
+
+        void offer(Set<String> names) {
+            if (only == null || names.contains(only)) {
+                add(only == null ? names : Collections.singleton(only));
+                queue.offer("a change of services");
+            }
+        }
+
+        private synchronized void add(Set<String> names) {
+            pending.addAll(names);
+            changed = true;
+        }
+
+        private synchronized Optional<Set<String>> take() {
+            Optional<Set<String>> names =
+                    changed ? Optional.of(Collections.unmodifiableSet(pending)) : Optional.empty();
+            pending = new TreeSet<>();
+            changed = false;
+            return names;
+        }
+    }
+}

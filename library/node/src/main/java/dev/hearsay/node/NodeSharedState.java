@@ -1,0 +1,576 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClockAhead;
+import dev.hearsay.api.Cluster.Listener;
+import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.Propagation;
+import dev.hearsay.api.QuarantinedEntry;
+import dev.hearsay.api.State;
+import dev.hearsay.api.StateBackup;
+import dev.hearsay.api.StateListener;
+import dev.hearsay.api.StateView;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Node;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.HybridClock;
+import dev.hearsay.core.state.Quarantine;
+import dev.hearsay.core.state.SharedState;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Write;
+import dev.hearsay.node.StateDelivery.Told;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.service.ServiceFact;
+import dev.hearsay.node.state.ClockLog;
+import dev.hearsay.node.state.DelayHistogram;
+import dev.hearsay.node.state.EntriesView;
+import dev.hearsay.node.state.KeyText;
+import dev.hearsay.node.state.PublishedEntries;
+import dev.hearsay.node.state.StateChanges;
+import dev.hearsay.node.state.StateLog;
+import dev.hearsay.node.state.StateStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's shared state, as its application sees it. */
+public final class NodeSharedState implements State {
+    private static final Logger log = LoggerFactory.getLogger(NodeSharedState.class);
+    private static final String FIGURES = "hearsay.state_";
+
+    /** A listener's queue, and how much of it was dropped. */
+    private record Watched(ListenerQueue<Told> queue, AtomicLong dropped) {}
+
+    private final NodeCluster<?> cluster;
+    private final StateConfig config;
+    private final StateBackup backup;
+    private final PublishedEntries entries = new PublishedEntries();
+    private final List<Watched> watches = new CopyOnWriteArrayList<>();
+    private final AtomicLong listenerDropped = new AtomicLong();
+
+    /** On the loop, like the fields below: what watchers hear at the end of the turn. */
+    private final List<Told> said = new ArrayList<>();
+
+    @SuppressWarnings("NullAway.Init") // Since begin().
+    private SharedState core;
+
+    private boolean changed;
+
+    /** The time of this turn's first change. */
+    private long turnMillis;
+
+    private StateChanges changes = new StateChanges(0);
+    private long replica;
+    private long beganMillis;
+    private boolean begun;
+
+    private final LogLimit quarantineLines = new LogLimit();
+
+    private final @Nullable StateStore store;
+    private final StateLog stateLog;
+
+    /** Saves entries that are dropped, and says where. */
+    private Function<List<Entry>, String> setAside = dropped -> "They are not saved";
+
+    /** What this turn drops, by the reason, and the changes since the first of it: the store learns of them once that is saved. */
+    private final Map<String, List<Entry>> dropped = new LinkedHashMap<>();
+
+    private final List<Event.StateChanged> unkept = new ArrayList<>();
+
+    /** Who waits for a comparison with each member, and for the handoff. */
+    private final Map<String, List<CompletableFuture<Void>>> comparisons = new LinkedHashMap<>();
+
+    private final List<Runnable> afterHandoff = new ArrayList<>();
+
+    private final DelayHistogram delays = new DelayHistogram();
+    private final CompletableFuture<Void> firstSync = new CompletableFuture<>();
+
+    /**
+     * Nothing yet; {@link #begin} follows.
+     *
+     * @param store where it is kept; null: nowhere
+     */
+    NodeSharedState(NodeCluster<?> cluster, StateConfig config, @Nullable StateStore store) {
+        this.cluster = cluster;
+        this.config = config;
+        this.store = store;
+        this.backup = new NodeBackup(cluster, this);
+        this.stateLog = new StateLog(cluster.name(), config);
+    }
+
+    /** Sets what saves entries before they are dropped, and returns a sentence that says where. Call it before {@link #begin}. */
+    public void setAsideWith(Function<List<Entry>, String> saver) {
+        setAside = saver;
+    }
+
+    // ---- on the loop
+
+    /** The node begins. */
+    public void begin(SharedState state, long now, Outbox out) {
+        core = state;
+        replica = state.replica();
+        changes = new StateChanges(replica);
+        beganMillis = cluster.driver.wallMillis();
+        state.onClock(beganMillis, now);
+        if (store != null) {
+            List<Entry> kept = store.takeEntries();
+            Set<Long> writers = store.writtenBy();
+            int refused = state.restore(kept, store.synced(), writers, now, out);
+            if (refused > 0) {
+                log.warn(
+                        "node '{}' does not use {} of the {} entries of its state store: they do not fit their checksums, or break a rule of their type",
+                        cluster.name(),
+                        refused,
+                        kept.size());
+            }
+            ClockLog.waiting(state.waiting(), kept.size(), cluster.name(), beganMillis);
+            store.begin(alone(kept, writers, store.synced(), replica));
+        }
+        begun = true;
+    }
+
+    /** Earlier processes of this node that have written what perhaps nobody else has, and this one. */
+    private static Set<Long> alone(List<Entry> kept, Set<Long> writers, long synced, long replica) {
+        Set<Long> alone = new LinkedHashSet<>();
+        for (Entry entry : kept) {
+            if (entry.time() > synced && writers.contains(entry.writer())) {
+                alone.add(entry.writer());
+            }
+        }
+        alone.add(replica);
+        return alone;
+    }
+
+    /** The node says something: returns whether it is about shared state, and nobody else's concern. */
+    public boolean on(Event event) {
+        if (event instanceof Event.StateChanged change) {
+            if (!watches.isEmpty()) {
+                changes.tell(change, entries(), each -> said.add(new StateDelivery.Changed(each)));
+            }
+            entries.apply(change, entries());
+            if (!changed) {
+                changed = true;
+                turnMillis = cluster.driver.wallMillis();
+            }
+            if (begun && !dropped.isEmpty()) {
+                unkept.add(change);
+            } else if (begun) {
+                keep(change);
+            }
+            return true;
+        } else if (event instanceof Event.StateProgress progress) {
+            said.add(new StateDelivery.Progress(progress.entries(), progress.total(), progress.complete()));
+            return true;
+        }
+        if (event instanceof Event.StateSynced synced) {
+            firstSync.complete(null);
+            if (store != null) {
+                store.synced(synced.stamp());
+            }
+            return true;
+        } else if (event instanceof Event.StateQuarantined quarantined) {
+            logQuarantined(quarantined.what());
+            return true;
+        } else if (event instanceof Event.StateSetAside aside) {
+            dropped.computeIfAbsent(aside.reason(), reason -> new ArrayList<>()).add(aside.entry());
+            return true;
+        } else if (event instanceof Event.StateCompared compared) {
+            onCompared(compared);
+            return true;
+        } else if (event instanceof Event.StateHandedOff end) {
+            stateLog.handedOff(end, store != null);
+            afterHandoff.forEach(cluster::command);
+            afterHandoff.clear();
+            return true;
+        }
+        return stateLog.on(event, cluster.driver.nanoTime())
+                || ClockLog.on(event, cluster.name(), cluster.driver::wallMillis);
+    }
+
+    private void onCompared(Event.StateCompared compared) {
+        for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
+            if (compared.complete()) {
+                // In a later turn: this one publishes its entries only at its end.
+                cluster.command(() -> cluster.complete(promise, null));
+            } else {
+                cluster.fail(
+                        promise,
+                        new IllegalStateException(
+                                "cannot catch up with '" + compared.member()
+                                        + "': it is no live member that shares state, or this node had to refuse some of its entries"));
+            }
+        }
+        comparisons.remove(compared.member());
+    }
+
+    /**
+     * On the loop: waits until a member that stays has everything, or the time is up, and then runs {@code then}.
+     *
+     * @param atMostNanos how long that may take even while it makes progress
+     */
+    void handOff(long atMostNanos, Runnable then) {
+        afterHandoff.add(then);
+        cluster.driver.turn((node, now, out) -> node.state().handOff(atMostNanos, now, out));
+    }
+
+    private void logQuarantined(Quarantine.Quarantined what) {
+        if (quarantineLines.pass(cluster.driver.nanoTime())) {
+            EntryId id = what.entry().id();
+            log.warn(
+                    "node '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
+                    cluster.name(),
+                    ClockLog.wrong(what, entries(), cluster.driver.wallMillis()),
+                    StateKind.text(id.kind()),
+                    id.collection(),
+                    quarantineLines.takeHeldBack());
+        }
+    }
+
+    private void keep(Event.StateChanged change) {
+        Entry after = change.after();
+        Entry subject = after == null ? change.before() : after;
+        if (store != null && subject != null) {
+            store.changed(subject.id(), after);
+        }
+        if (after != null && after.writer() != replica) {
+            long written = HybridClock.millis(after.time());
+            if (written >= beganMillis) {
+                delays.count(turnMillis - written);
+            }
+        }
+    }
+
+    /** The node has stopped; completes when everything is kept. */
+    public CompletableFuture<Void> close() {
+        return store == null ? CompletableFuture.completedFuture(null) : store.close();
+    }
+
+    /** A turn of the node is over: lets everybody see what has changed, then tells the watchers. */
+    public void endTurn() {
+        if (!dropped.isEmpty()) {
+            dropped.forEach((reason, all) -> stateLog.setAside(all, reason, setAside.apply(all)));
+            dropped.clear();
+            unkept.forEach(this::keep);
+            unkept.clear();
+        }
+        stateLog.endTurn();
+        if (changed) {
+            changed = false;
+            entries.publish(core.slots());
+            delays.publish();
+        }
+        if (!said.isEmpty()) {
+            for (Watched watch : watches) {
+                watch.queue().offerNews(said);
+            }
+            said.clear();
+        }
+    }
+
+    /** All entries, with the changes of this turn. */
+    NavigableMap<EntryId, Entry> entries() {
+        return core.entries();
+    }
+
+    // ---- on any thread
+
+    /**
+     * This, for an application.
+     *
+     * @param serf whether Serf is above
+     * @throws IllegalStateException if not
+     */
+    public State orThrow(boolean serf) {
+        if (!serf) {
+            throw new IllegalStateException("there is no shared state on bare memberlist");
+        }
+        return this;
+    }
+
+    @Override
+    public CompletableFuture<Void> fact(String key, byte[] value) {
+        requireNonNull(key, "key is null");
+        Bytes content = Bytes.of(requireNonNull(value, "value is null"));
+        return write(() -> new Write.Fact(factKey(key), content), NodeSharedState::nothing);
+    }
+
+    @Override
+    public CompletableFuture<Void> removeFact(String key) {
+        requireNonNull(key, "key is null");
+        return write(() -> new Write.Fact(factKey(key), null), NodeSharedState::nothing);
+    }
+
+    private static Bytes factKey(String key) {
+        Bytes bytes = KeyText.bytes(key);
+        if (ServiceFact.reserves(bytes)) {
+            throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
+        }
+        return bytes;
+    }
+
+    @Override
+    public <V> SharedMap<V> map(String name, Codec<V> codec) {
+        return new SharedTypes.TypedMap<>(this, name, codec);
+    }
+
+    @Override
+    public <E> SharedSet<E> set(String name, Codec<E> codec) {
+        return new SharedTypes.TypedSet<>(this, name, codec);
+    }
+
+    @Override
+    public SharedCounter counter(String name) {
+        return new SharedTypes.TypedCounter(this, name);
+    }
+
+    @Override
+    public <V> SharedRegister<V> register(String name, Codec<V> codec) {
+        return new SharedTypes.TypedRegister<>(this, name, codec);
+    }
+
+    @Override
+    public StateView snapshot() {
+        return view();
+    }
+
+    @Override
+    public StateBackup backup() {
+        return backup;
+    }
+
+    /** Returns all entries as of the end of the last turn. */
+    NavigableMap<EntryId, Entry> published() {
+        return entries.published();
+    }
+
+    /** What there is at this moment. */
+    EntriesView view() {
+        return entries.view(cluster.driver.wallMillis());
+    }
+
+    @Override
+    public Subscription watch(StateListener listener) {
+        requireNonNull(listener, "listener is null");
+        AtomicReference<@Nullable Watched> self = new AtomicReference<>();
+        AtomicLong dropped = new AtomicLong();
+        StateDelivery watch = new StateDelivery(listener, dropped);
+        ListenerQueue<Told> queue =
+                new ListenerQueue<>(watch::tell, told -> 1, Listener.MAX_PENDING, cluster.callbacks(), dropped, () -> {
+                    if (watches.remove(self.get())) {
+                        listenerDropped.addAndGet(dropped.get());
+                    }
+                });
+        Watched watched = new Watched(queue, dropped);
+        self.set(watched);
+        watches.add(watched);
+        return queue;
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp() {
+        CompletableFuture<Void> promise = cluster.promise();
+        // In a later turn: the one that brings the entries publishes them only at its end.
+        var unused =
+                firstSync.thenRun(() -> turn(promise, (node, now, out) -> {}, () -> cluster.complete(promise, null)));
+        return promise;
+    }
+
+    @Override
+    public CompletableFuture<Void> caughtUp(String member) {
+        requireNonNull(member, "member is null");
+        CompletableFuture<Void> promise = cluster.promise();
+        NodeLoop.Input compare = (node, now, out) -> {
+            List<CompletableFuture<Void>> waiting = comparisons.computeIfAbsent(member, name -> new ArrayList<>());
+            waiting.removeIf(CompletableFuture::isDone);
+            waiting.add(promise);
+            node.state().catchUpWith(member, now, out);
+        };
+        turn(promise, compare, () -> {});
+        return promise;
+    }
+
+    @Override
+    public Propagation propagation() {
+        return delays.snapshot();
+    }
+
+    @Override
+    public StateConfig config() {
+        return config;
+    }
+
+    @Override
+    public CompletableFuture<List<QuarantinedEntry>> quarantine() {
+        CompletableFuture<List<QuarantinedEntry>> promise = cluster.promise();
+        List<QuarantinedEntry> kept = new ArrayList<>();
+        turn(
+                promise,
+                (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each))),
+                () -> cluster.complete(promise, List.copyOf(kept)));
+        return promise;
+    }
+
+    private static QuarantinedEntry shown(Quarantine.Quarantined what) {
+        Entry entry = what.entry();
+        return new QuarantinedEntry(
+                StateKind.text(entry.id().kind()),
+                entry.id().collection(),
+                entry.id().key(),
+                Instant.ofEpochMilli(HybridClock.millis(entry.time())),
+                what.reason().text());
+    }
+
+    /** What became of the store and the listeners, by name. */
+    public Map<String, Long> figures() {
+        Map<String, Long> figures = new LinkedHashMap<>();
+        long dropped = listenerDropped.get();
+        for (Watched each : watches) {
+            dropped += each.dropped().get();
+        }
+        figures.put("state_listener_dropped", dropped);
+        Propagation delay = delays.snapshot();
+        figures.put("state_delay_p50_ms", delay.quantile(0.5).toMillis());
+        figures.put("state_delay_p99_ms", delay.quantile(0.99).toMillis());
+        if (store != null) {
+            store.figures().forEach((name, value) -> figures.put("state_" + name, value));
+        }
+        return figures;
+    }
+
+    @Override
+    public Map<String, String> stats() {
+        Map<String, String> figures = new TreeMap<>();
+        cluster.stats().forEach((name, value) -> {
+            if (name.startsWith(FIGURES)) {
+                figures.put(name.substring(FIGURES.length()), value);
+            }
+        });
+        return figures;
+    }
+
+    /**
+     * What a write gives its caller.
+     *
+     * @param <T> the result
+     */
+    @FunctionalInterface
+    interface Result<T> {
+        /**
+         * Says it.
+         *
+         * @param entries that were written
+         */
+        @Nullable T of(List<Entry> entries, SharedState state, long now);
+    }
+
+    static @Nullable Void nothing(List<Entry> entries, SharedState state, long now) {
+        return null;
+    }
+
+    /** Whether the write has found anything to change. */
+    static Boolean any(List<Entry> entries, SharedState state, long now) {
+        return !entries.isEmpty();
+    }
+
+    /**
+     * Has the loop write.
+     *
+     * @param write what; throws {@link IllegalArgumentException} if it cannot be said
+     */
+    <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
+        CompletableFuture<T> promise = cluster.promise();
+        Write made;
+        try {
+            made = write.get();
+        } catch (IllegalArgumentException e) {
+            cluster.fail(promise, e);
+            return promise;
+        }
+        PendingWrite<T> pending = new PendingWrite<>(made, result, promise);
+        turn(promise, pending, () -> {
+            if (store == null) {
+                pending.complete(null);
+            } else {
+                store.whenKept(pending::complete);
+            }
+        });
+        return promise;
+    }
+
+    /**
+     * Gives the loop a turn of the node, and then, if the node has not refused, lets something follow on the loop: what changed has been
+     * published by then. If the node has refused, the promise fails.
+     */
+    private void turn(CompletableFuture<?> promise, NodeLoop.Input input, Runnable then) {
+        cluster.command(() -> {
+            if (cluster.attempt(promise, input)) {
+                then.run();
+            }
+        });
+    }
+
+    /**
+     * One write, and what comes of it.
+     *
+     * @param <T> what its caller gets
+     */
+    private final class PendingWrite<T> implements NodeLoop.Input {
+        private final Write write;
+        private final Result<T> result;
+        private final CompletableFuture<T> promise;
+        private @Nullable T value;
+        private long aheadMillis;
+
+        PendingWrite(Write write, Result<T> result, CompletableFuture<T> promise) {
+            this.write = write;
+            this.result = result;
+            this.promise = promise;
+        }
+
+        @Override
+        public void apply(Node node, long now, Outbox out) {
+            SharedState state = node.state();
+            if (store != null) {
+                store.admit();
+            }
+            List<Entry> written = state.write(write, now, out);
+            value = result.of(written, state, now);
+            aheadMillis = written.isEmpty() ? 0 : state.aheadMillis(now);
+        }
+
+        /** It has taken place, and is kept, unless that went wrong: tells whoever waits for it. */
+        void complete(@Nullable IOException failure) {
+            if (failure != null) {
+                cluster.fail(promise, failure);
+            } else if (aheadMillis > 0) {
+                cluster.fail(promise, new ClockAhead(aheadMillis));
+            } else {
+                cluster.complete(promise, value);
+            }
+        }
+    }
+}

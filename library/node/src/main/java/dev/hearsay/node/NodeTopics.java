@@ -1,0 +1,188 @@
+package dev.hearsay.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.topic.Gap;
+import dev.hearsay.api.topic.Topic;
+import dev.hearsay.api.topic.TopicListener;
+import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.core.Bounds;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.topic.Directory;
+import dev.hearsay.node.topic.Inbox;
+import dev.hearsay.node.topic.PublishWindow;
+import dev.hearsay.node.topic.Topics;
+import dev.hearsay.wire.Capability;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's topics, as its application sees them. Checks and converts on the caller's thread, and posts to {@link Topics} on the loop. */
+final class NodeTopics {
+    private static final Logger log = LoggerFactory.getLogger(NodeTopics.class);
+
+    private final LogLimit unreadableLines = new LogLimit();
+    private final NodeCluster<?> cluster;
+    private final Directory directory;
+    private final Topics topics;
+    private final PublishWindow window;
+    private final Semaphore subscriptions = new Semaphore(Topic.MAX_SUBSCRIPTIONS);
+
+    NodeTopics(NodeCluster<?> cluster, MessageConfig config) {
+        this.cluster = cluster;
+        this.directory = new Directory(cluster.driver, cluster, cluster.shared()::entries);
+        this.topics = new Topics(cluster.driver, cluster.links(), directory, config);
+        this.window = new PublishWindow(config);
+    }
+
+    Topics router() {
+        return topics;
+    }
+
+    /** On the loop: a fact has been written or dropped. */
+    void onFact(EntryId id) {
+        topics.onFact(id);
+    }
+
+    /** On the loop: follows the member list. */
+    void onEvents(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about) {
+                topics.onMemberChanged(about.member().name());
+            }
+        }
+    }
+
+    <T> Topic<T> topic(String name, Codec<T> codec) {
+        byte[] bytes = name.getBytes(UTF_8);
+        if (bytes.length == 0 || bytes.length > Topic.MAX_NAME_BYTES) {
+            throw new IllegalArgumentException(
+                    "topic name has " + bytes.length + " bytes: must have 1 to " + Topic.MAX_NAME_BYTES);
+        }
+        if (!new String(bytes, UTF_8).equals(name)) {
+            throw new IllegalArgumentException("topic name has an unpaired surrogate: must be valid Unicode");
+        }
+        if (!cluster.self().capabilities().contains(Capability.STATE)) {
+            throw new IllegalStateException("topics need shared state, which this node runs without");
+        }
+        return new Typed<>(name, codec);
+    }
+
+    /** Any thread. */
+    private synchronized void onUnreadable(String topic, TopicMessage<?> message, Throwable cause) {
+        topics.countUnreadable();
+        if (unreadableLines.pass(cluster.driver.nanoTime())) {
+            log.warn(
+                    "the codec of topic '{}' cannot read message {} of '{}', so its listener gets a gap{}",
+                    topic,
+                    message.sequence(),
+                    message.publisher(),
+                    unreadableLines.takeHeldBack(),
+                    cause);
+        }
+    }
+
+    private final class Typed<T> implements Topic<T> {
+        private final String name;
+        private final Codec<T> codec;
+
+        Typed(String name, Codec<T> codec) {
+            this.name = name;
+            this.codec = codec;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        @Override
+        public CompletableFuture<Void> publish(T payload) {
+            byte[] encoded = codec.encode(requireNonNull(payload, "payload is null"));
+            if (encoded.length > MAX_BYTES) {
+                throw new IllegalArgumentException(
+                        "message has " + encoded.length + " bytes: a topic takes at most " + MAX_BYTES + " (1 MiB)");
+            }
+            CompletableFuture<Void> promise = cluster.promise();
+            Runnable release = window.reserve(name, encoded);
+            if (release == null) {
+                cluster.fail(
+                        promise,
+                        new OverloadedException(cluster.name(), "cannot publish to '" + name + "': " + window.rule()));
+                return promise;
+            }
+            // An application's codec may reuse its array.
+            byte[] bytes = codec.equals(Codec.BYTES) || codec.equals(Codec.TEXT) ? encoded : encoded.clone();
+            cluster.command(() -> topics.publish(name, bytes, failure -> {
+                release.run();
+                if (failure == null) {
+                    cluster.complete(promise, null);
+                } else {
+                    cluster.fail(promise, failure);
+                }
+            }));
+            return promise;
+        }
+
+        @Override
+        public Cluster.Subscription subscribe(int last, TopicListener<T> listener) {
+            Bounds.range("last", last, 0, MAX_HISTORY);
+            Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), cluster.callbacks());
+            if (cluster.closed().isDone()) {
+                throw new IllegalStateException("node '" + cluster.name() + "' is closed");
+            }
+            if (!subscriptions.tryAcquire()) {
+                throw new IllegalStateException(
+                        "a node may have at most " + MAX_SUBSCRIPTIONS + " subscriptions to topics: close one");
+            }
+            long now = cluster.driver.nanoTime();
+            cluster.command(() -> topics.subscribe(name, inbox, last, now));
+            return () -> {
+                if (inbox.close()) {
+                    cluster.command(() -> topics.unsubscribe(name, inbox));
+                    subscriptions.release();
+                }
+            };
+        }
+
+        @Override
+        public CompletableFuture<List<String>> subscribers() {
+            return cluster.ask((node, now) -> directory.subscribers(name));
+        }
+
+        private TopicListener<byte[]> decoding(TopicListener<T> listener) {
+            return new TopicListener<>() {
+                @Override
+                public void onMessage(TopicMessage<byte[]> raw) {
+                    // The log shares the array, which any other codec may change or hand on.
+                    byte[] bytes = codec.equals(Codec.TEXT)
+                            ? raw.payload()
+                            : raw.payload().clone();
+                    T payload;
+                    try {
+                        payload = codec.decode(bytes);
+                    } catch (RuntimeException | Error e) {
+                        onUnreadable(name, raw, e);
+                        listener.onGap(new Gap(raw.publisher(), raw.session(), raw.sequence(), raw.sequence()));
+                        return;
+                    }
+                    listener.onMessage(new TopicMessage<>(raw.publisher(), raw.session(), raw.sequence(), payload));
+                }
+
+                @Override
+                public void onGap(Gap gap) {
+                    listener.onGap(gap);
+                }
+            };
+        }
+    }
+}

@@ -1,0 +1,129 @@
+package dev.hearsay.node;
+
+import dev.hearsay.api.QueryListener;
+import dev.hearsay.api.QueryRequest;
+import dev.hearsay.api.QueryResult;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.query.Question;
+import dev.hearsay.core.query.Replies;
+import dev.hearsay.wire.QueryFilters;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Serf adds to a node: the queries it asks, and Serf's own queries, which the application does not see. On the loop,
+ * unless said otherwise.
+ */
+final class SerfLayer {
+    private final NodeCluster<?> cluster;
+    private final ClusterKeys keys;
+    private final NameVotes votes;
+    private final Map<Long, PendingQuery> pending = new HashMap<>();
+    private final AtomicLong lastNumber = new AtomicLong();
+
+    SerfLayer(NodeCluster<?> cluster, ClusterKeys keys, NameVotes votes) {
+        this.cluster = cluster;
+        this.keys = keys;
+        this.votes = votes;
+    }
+
+    /** Asks the members, for an application; any thread. */
+    CompletableFuture<QueryResult> ask(QueryRequest request, QueryListener listener) {
+        boolean reachability =
+                request.name().equals(Replies.PING) && request.payload().length() == 0;
+        if (request.name().startsWith(Replies.INTERNAL) && !reachability) {
+            return CompletableFuture.failedFuture(
+                    new IllegalArgumentException("Queries cannot contain the '" + Replies.INTERNAL + "' prefix"));
+        }
+        List<Bytes> filters;
+        try {
+            filters = QueryFilters.encode(request.nodes(), request.tags());
+        } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return ask(
+                new Question(
+                        request.name(),
+                        request.payload(),
+                        filters,
+                        request.ack(),
+                        request.timeout().toNanos(),
+                        request.relayFactor()),
+                listener);
+    }
+
+    private CompletableFuture<QueryResult> ask(Question question, QueryListener listener) {
+        CompletableFuture<QueryResult> result = cluster.promise();
+        // Whoever has a listener finds that it has heard everything when the result is there.
+        Consumer<QueryResult> onEnd =
+                listener == QueryListener.SILENT ? all -> cluster.complete(result, all) : result::complete;
+        ask(question, listener, result, onEnd);
+        return result;
+    }
+
+    /**
+     * Asks the members; any thread.
+     *
+     * @param result what a caller waits for: fails if the node refuses the question, and if it fails, the query ends
+     * @param onEnd told what came of it: on the loop if the listener is {@link QueryListener#SILENT}, else after the listener
+     */
+    void ask(Question question, QueryListener listener, CompletableFuture<?> result, Consumer<QueryResult> onEnd) {
+        long number = lastNumber.incrementAndGet();
+        PendingQuery query = new PendingQuery(
+                cluster.driver, listener, onEnd, cluster.callbacks().behindFutures(), cluster.listenerDropped);
+        var unused = result.whenComplete((any, failure) -> {
+            if (failure != null) {
+                cluster.command(() -> abandon(number));
+            }
+        });
+        cluster.command(() -> {
+            pending.put(number, query);
+            cluster.attempt(result, (node, now, out) -> node.ask(number, question, now, out));
+        });
+    }
+
+    private void abandon(long number) {
+        PendingQuery query = pending.remove(number);
+        if (query != null) {
+            query.abandon();
+            cluster.driver.turn((node, now, out) -> node.cancelQuery(number));
+        }
+    }
+
+    /** What the node said, if it is about Serf's layer. Returns the query that concerns the application, or null. */
+    @Nullable ReceivedQuery on(Event event) {
+        if (event instanceof Event.QueryAcked ack) {
+            PendingQuery query = pending.get(ack.number());
+            if (query != null) {
+                query.acked(ack);
+            }
+        } else if (event instanceof Event.QueryAnswered answer) {
+            PendingQuery query = pending.get(answer.number());
+            if (query != null) {
+                query.answered(answer);
+            }
+        } else if (event instanceof Event.QueryEnded end) {
+            PendingQuery query = pending.remove(end.number());
+            if (query != null) {
+                query.ended(end);
+            }
+        } else if (event instanceof Event.NameConflict conflict) {
+            votes.onConflict(conflict, this);
+        } else if (event instanceof Event.QueryAsked asked) {
+            ReceivedQuery query = new ReceivedQuery(cluster, asked);
+            if (!asked.name().startsWith(Replies.INTERNAL)) {
+                return query;
+            }
+            if (!votes.answer(query)) {
+                keys.offer(query);
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,232 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.State.SharedCounter;
+import dev.hearsay.api.State.SharedMap;
+import dev.hearsay.api.State.SharedRegister;
+import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.Write;
+import dev.hearsay.node.state.KeyText;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The shared types as an application has them: reads come from what the node has published, writes go to its loop. */
+final class SharedTypes {
+    private SharedTypes() {}
+
+    /** A shared map with values of a type. */
+    static final class TypedMap<V> implements SharedMap<V> {
+        private final NodeSharedState state;
+        private final String name;
+        private final Codec<V> codec;
+
+        TypedMap(NodeSharedState state, String name, Codec<V> codec) {
+            this.state = state;
+            this.name = requireNonNull(name, "name is null");
+            this.codec = requireNonNull(codec, "codec is null");
+        }
+
+        @Override
+        public @Nullable V get(String key) {
+            return state.view()
+                    .mapValue(name, requireNonNull(key, "key is null"))
+                    .map(codec::decode)
+                    .orElse(null);
+        }
+
+        @Override
+        public SortedMap<String, V> all() {
+            SortedMap<String, V> values = new TreeMap<>();
+            state.view().map(name).forEach((key, value) -> {
+                V decoded = decodeOrNull(codec, value);
+                if (decoded != null) {
+                    values.put(key, decoded);
+                }
+            });
+            return values;
+        }
+
+        @Override
+        public int size() {
+            return state.view().size(StateKind.MAP, name);
+        }
+
+        @Override
+        public CompletableFuture<Void> put(String key, V value, Duration timeToLive) {
+            requireNonNull(key, "key is null");
+            requireNonNull(timeToLive, "timeToLive is null");
+            Bytes content = encode(codec, "value", value);
+            return state.write(
+                    () -> new Write.MapPut(KeyText.name(name), KeyText.bytes(key), content, millis(timeToLive)),
+                    NodeSharedState::nothing);
+        }
+
+        @Override
+        public CompletableFuture<Boolean> remove(String key) {
+            requireNonNull(key, "key is null");
+            return state.write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), NodeSharedState::any);
+        }
+    }
+
+    /** A shared set with elements of a type. */
+    static final class TypedSet<E> implements SharedSet<E> {
+        private final NodeSharedState state;
+        private final String name;
+        private final Codec<E> codec;
+
+        TypedSet(NodeSharedState state, String name, Codec<E> codec) {
+            this.state = state;
+            this.name = requireNonNull(name, "name is null");
+            this.codec = requireNonNull(codec, "codec is null");
+        }
+
+        @Override
+        public boolean contains(E element) {
+            return state.view().contains(name, encode(codec, "element", element).toArray());
+        }
+
+        @Override
+        public List<E> all() {
+            return decodeAll(codec, state.view().set(name));
+        }
+
+        @Override
+        public int size() {
+            return state.view().size(StateKind.SET, name);
+        }
+
+        @Override
+        public CompletableFuture<Void> add(E element, Duration timeToLive) {
+            requireNonNull(timeToLive, "timeToLive is null");
+            Bytes content = encode(codec, "element", element);
+            return state.write(
+                    () -> new Write.SetAdd(KeyText.name(name), content, millis(timeToLive)), NodeSharedState::nothing);
+        }
+
+        @Override
+        public CompletableFuture<Boolean> remove(E element) {
+            Bytes content = encode(codec, "element", element);
+            return state.write(() -> new Write.SetRemove(KeyText.name(name), content), NodeSharedState::any);
+        }
+    }
+
+    /** A shared counter. */
+    static final class TypedCounter implements SharedCounter {
+        private final NodeSharedState state;
+        private final String name;
+
+        TypedCounter(NodeSharedState state, String name) {
+            this.state = state;
+            this.name = requireNonNull(name, "name is null");
+        }
+
+        @Override
+        public long value() {
+            return state.view().counter(name);
+        }
+
+        @Override
+        public CompletableFuture<Long> add(long amount, Duration timeToLive) {
+            requireNonNull(timeToLive, "timeToLive is null");
+            return state.write(
+                    () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
+                    (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
+        }
+    }
+
+    /** A shared register with values of a type. */
+    static final class TypedRegister<V> implements SharedRegister<V> {
+        private final NodeSharedState state;
+        private final String name;
+        private final Codec<V> codec;
+
+        TypedRegister(NodeSharedState state, String name, Codec<V> codec) {
+            this.state = state;
+            this.name = requireNonNull(name, "name is null");
+            this.codec = requireNonNull(codec, "codec is null");
+        }
+
+        @Override
+        public List<V> values() {
+            return decodeAll(codec, state.view().register(name));
+        }
+
+        @Override
+        public CompletableFuture<Void> set(V value, Duration timeToLive) {
+            requireNonNull(timeToLive, "timeToLive is null");
+            Bytes content = encode(codec, "value", value);
+            return state.write(
+                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)),
+                    NodeSharedState::nothing);
+        }
+
+        @Override
+        public CompletableFuture<Void> clear() {
+            return state.write(() -> new Write.RegisterClear(KeyText.name(name)), NodeSharedState::nothing);
+        }
+    }
+
+    /**
+     * The bytes of a value.
+     *
+     * @param what the parameter in which it was given
+     * @throws IllegalArgumentException if the codec makes none of it
+     */
+    private static <V> Bytes encode(Codec<V> codec, String what, V value) {
+        byte[] bytes = codec.encode(requireNonNull(value, () -> what + " is null"));
+        if (bytes == null) {
+            throw new IllegalArgumentException("the codec " + codec.getClass().getName() + " encodes a "
+                    + value.getClass().getName() + " as null: must be bytes, none for an empty value");
+        }
+        return Bytes.adopt(bytes);
+    }
+
+    private static <V> @Nullable V decodeOrNull(Codec<V> codec, byte[] bytes) {
+        try {
+            return codec.decode(bytes);
+        } catch (IllegalArgumentException notUnderstood) {
+            return null;
+        }
+    }
+
+    /** Those that are understood. */
+    private static <V> List<V> decodeAll(Codec<V> codec, Collection<byte[]> values) {
+        List<V> all = new ArrayList<>(values.size());
+        for (byte[] value : values) {
+            V decoded = decodeOrNull(codec, value);
+            if (decoded != null) {
+                all.add(decoded);
+            }
+        }
+        return all;
+    }
+
+    /**
+     * In milliseconds; what is left over counts as a whole one, since 0 means for good.
+     *
+     * @throws IllegalArgumentException if it is too long to be counted
+     */
+    private static long millis(Duration timeToLive) {
+        try {
+            long millis = timeToLive.toMillis();
+            if (timeToLive.isNegative()) {
+                return Math.min(millis, -1);
+            }
+            return timeToLive.equals(Duration.ofMillis(millis)) ? millis : millis + 1;
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException(
+                    "time to live of " + timeToLive + " is too long: must be less than 2^63 ms; zero is for good", e);
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package dev.hearsay.node.callback;
+
+import dev.hearsay.api.Cluster.Subscription;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What waits for one listener, and the task that brings it there: one at a time, in order, on the executor.
+ *
+ * <p>What waits has a weight, and a bound to it; then the oldest is dropped and counted. A task gives the thread back after
+ * {@value #BATCH} of them, so that many listeners share few threads fairly.
+ *
+ * <p>If the executor rejects the task, the events stay and the task is offered again. They are dropped only if the executor is shut down.
+ */
+public final class ListenerQueue<E> implements Subscription, Runnable {
+    private static final int BATCH = 64;
+    private static final int BURST = 4 * BATCH;
+
+    private final Consumer<? super E> listener;
+    private final ToLongFunction<? super E> weigh;
+    private final LongSupplier maxWeight;
+    private final Callbacks callbacks;
+    private final AtomicLong dropped;
+    private final Runnable onClose;
+
+    /** Guarded by itself, like the two flags. */
+    private final ArrayDeque<E> pending = new ArrayDeque<>();
+
+    private long weight;
+
+    private boolean scheduled;
+    private boolean closed;
+
+    /** An event whose sender waits for the listener. */
+    public interface Awaited {
+        /** The executor is shut down, so the listener will never get the event. Any thread. */
+        void onDropped();
+    }
+
+    /**
+     * Makes a queue that brings events to the listener.
+     *
+     * @param weigh what an event weighs
+     * @param maxWeight of all that wait
+     * @param dropped counts the events that never reach it
+     * @param onClose runs when the subscription ends
+     */
+    public ListenerQueue(
+            Consumer<? super E> listener,
+            ToLongFunction<? super E> weigh,
+            long maxWeight,
+            Callbacks callbacks,
+            AtomicLong dropped,
+            Runnable onClose) {
+        this(listener, weigh, () -> maxWeight, callbacks, dropped, onClose);
+    }
+
+    /** The same with a bound that is asked for at each offer. */
+    public ListenerQueue(
+            Consumer<? super E> listener,
+            ToLongFunction<? super E> weigh,
+            LongSupplier maxWeight,
+            Callbacks callbacks,
+            AtomicLong dropped,
+            Runnable onClose) {
+        this.listener = listener;
+        this.weigh = weigh;
+        this.maxWeight = maxWeight;
+        this.callbacks = callbacks;
+        this.dropped = dropped;
+        this.onClose = onClose;
+    }
+
+    /** Adds an event; never blocks. */
+    public void offer(E event) {
+        if (add(List.of(event))) {
+            schedule(callbacks.executor());
+        }
+    }
+
+    /** Adds the news of one turn; never blocks. A busy node may hand it on {@linkplain BatchingExecutor#executeForNews a little later}. */
+    public void offerNews(List<? extends E> events) {
+        Executor executor = callbacks.executor();
+        // In pieces, so that the listener can take some while the rest is added.
+        for (int from = 0; from < events.size(); from += BATCH) {
+            if (add(events.subList(from, Math.min(events.size(), from + BATCH)))) {
+                schedule(executor instanceof BatchingExecutor batching ? batching::executeForNews : executor);
+            }
+        }
+    }
+
+    /** Returns whether the caller must schedule the task. */
+    private boolean add(List<? extends E> events) {
+        synchronized (pending) {
+            if (closed) {
+                return false;
+            }
+            int before = pending.size();
+            for (int i = 0; i < events.size(); i++) {
+                weight += weigh.applyAsLong(events.get(i));
+                pending.addLast(events.get(i));
+            }
+            long most = maxWeight.getAsLong();
+            while (weight > most) {
+                weight -= weigh.applyAsLong(pending.removeFirst());
+                dropped.incrementAndGet();
+            }
+            // One long turn of the loop must not fill the queue before the listener has begun.
+            if (before < BURST
+                    && pending.size() >= BURST
+                    && callbacks.executor() instanceof BatchingExecutor batching) {
+                batching.flush();
+            }
+            boolean idle = !scheduled;
+            scheduled = true;
+            return idle;
+        }
+    }
+
+    @Override
+    public void run() {
+        // A thread that cannot be given back goes on: a full or closing pool would not run the rest sooner.
+        while (runBatch() && !submit(callbacks.executor())) {
+            if (Thread.currentThread().isInterrupted()) {
+                schedule(callbacks.executor());
+                return;
+            }
+        }
+    }
+
+    /** Returns whether more may wait. */
+    private boolean runBatch() {
+        for (int i = 0; i < BATCH; i++) {
+            E event = next();
+            if (event == null) {
+                return false;
+            }
+            try {
+                listener.accept(event);
+            } catch (RuntimeException | Error e) {
+                callbacks.failures().failed(event, e);
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void close() {
+        synchronized (pending) {
+            closed = true;
+            pending.clear();
+            weight = 0;
+        }
+        onClose.run();
+    }
+
+    /** The next event, or null: then this task is over, and the next offer starts another. */
+    private @Nullable E next() {
+        synchronized (pending) {
+            E event = pending.pollFirst();
+            scheduled = event != null;
+            weight -= event == null ? 0 : weigh.applyAsLong(event);
+            return event;
+        }
+    }
+
+    private void schedule(Executor executor) {
+        if (submit(executor)) {
+            return;
+        }
+        if (FallbackExecutor.isShutdown(callbacks.executor())
+                || !callbacks.rejections().retry(() -> schedule(callbacks.executor()))) {
+            dropAll();
+        }
+    }
+
+    private boolean submit(Executor executor) {
+        try {
+            executor.execute(this);
+            return true;
+        } catch (RejectedExecutionException e) {
+            return false;
+        }
+    }
+
+    private void dropAll() {
+        List<E> lost;
+        synchronized (pending) {
+            lost = List.copyOf(pending);
+            pending.clear();
+            weight = 0;
+            scheduled = false;
+        }
+        dropped.addAndGet(lost.size());
+        callbacks.rejections().dropped(lost.size());
+        for (E event : lost) {
+            if (event instanceof Awaited awaited) {
+                awaited.onDropped();
+            }
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package dev.hearsay.node.callback;
+
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A future that an application waits for. Whoever waits for it, or looks at it, has the outcome as soon as the node knows it, whatever the
+ * application's threads are doing. The functions that hang on it are an application's, too: they run when it is {@linkplain #publish
+ * published}, where the application wants them.
+ */
+@SuppressWarnings("NullAway") // The outcome of a CompletableFuture<Void> is null.
+public final class NodeFuture<T> extends CompletableFuture<T> {
+    /** No application's function hangs on it until it is complete: so the node's loop may complete it. */
+    private final CompletableFuture<T> outcome = new CompletableFuture<>();
+
+    private final NodeLoop loop;
+    private final AtomicReference<Waiter> waiter = new AtomicReference<>(Waiter.NONE);
+
+    private enum Waiter {
+        NONE,
+        WAITS,
+        PUBLISHES
+    }
+
+    public NodeFuture(NodeLoop loop) {
+        this.loop = loop;
+    }
+
+    /**
+     * The node knows the outcome. Returns whether the caller must {@link #publish} it. If no function hangs on the future and a thread waits for
+     * it, that thread does so, which saves waking another.
+     */
+    boolean settle(@Nullable T value, @Nullable Throwable failure) {
+        boolean delegated = getNumberOfDependents() == 0 && waiter.compareAndSet(Waiter.WAITS, Waiter.PUBLISHES);
+        boolean first = failure == null ? outcome.complete(value) : outcome.completeExceptionally(failure);
+        return first && !delegated;
+    }
+
+    /** For the node's own bookkeeping, which may run on the loop. */
+    CompletableFuture<T> outcome() {
+        return outcome;
+    }
+
+    /** Runs what hangs on it. */
+    void publish() {
+        var unused = outcome.whenComplete((value, failure) -> {
+            if (failure == null) {
+                super.complete(value);
+            } else {
+                super.completeExceptionally(failure);
+            }
+        });
+    }
+
+    // ---- whoever waits or looks
+
+    private CompletableFuture<T> awaited() {
+        if (!outcome.isDone() && loop.onLoop()) {
+            throw new IllegalStateException("to wait here would be for ever: this thread, "
+                    + Thread.currentThread().getName()
+                    + ", runs the node itself; use whenComplete, or wait on another one");
+        }
+        waiter.compareAndSet(Waiter.NONE, Waiter.WAITS);
+        return outcome;
+    }
+
+    private void endWait() {
+        if (waiter.getAndSet(Waiter.NONE) == Waiter.PUBLISHES) {
+            // A wait that timed out can get here just before the outcome.
+            outcome.exceptionally(failure -> null).join();
+            publish();
+        }
+    }
+
+    @Override
+    public T join() {
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.join();
+        } finally {
+            endWait();
+        }
+    }
+
+    @Override
+    public T get() throws InterruptedException, ExecutionException {
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.get();
+        } finally {
+            endWait();
+        }
+    }
+
+    @Override
+    public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+        CompletableFuture<T> awaited = awaited();
+        try {
+            return awaited.get(timeout, unit);
+        } finally {
+            endWait();
+        }
+    }
+
+    @Override
+    public T getNow(T otherwise) {
+        return outcome.getNow(otherwise);
+    }
+
+    /** As of Java 19. */
+    public T resultNow() {
+        if (!isDone() || isCompletedExceptionally()) {
+            throw new IllegalStateException("there is no result: " + outcome);
+        }
+        return outcome.join();
+    }
+
+    @Override
+    public boolean isDone() {
+        return outcome.isDone();
+    }
+
+    @Override
+    public boolean isCancelled() {
+        return outcome.isCancelled();
+    }
+
+    @Override
+    public boolean isCompletedExceptionally() {
+        return outcome.isCompletedExceptionally();
+    }
+
+    // ---- whoever completes it himself
+
+    @Override
+    public boolean complete(T value) {
+        return published(outcome.complete(value));
+    }
+
+    @Override
+    public boolean completeExceptionally(Throwable failure) {
+        return published(outcome.completeExceptionally(failure));
+    }
+
+    @Override
+    public boolean cancel(boolean interrupt) {
+        published(outcome.cancel(interrupt));
+        return isCancelled();
+    }
+
+    private boolean published(boolean first) {
+        if (first) {
+            publish();
+        }
+        return first;
+    }
+
+    @Override
+    public CompletableFuture<T> completeAsync(Supplier<? extends T> supplier, Executor executor) {
+        executor.execute(() -> {
+            try {
+                complete(supplier.get());
+            } catch (RuntimeException | Error e) {
+                completeExceptionally(new CompletionException(e));
+            }
+        });
+        return this;
+    }
+
+    @Override
+    public void obtrudeValue(T value) {
+        outcome.obtrudeValue(value);
+        super.obtrudeValue(value);
+    }
+
+    @Override
+    public void obtrudeException(Throwable failure) {
+        outcome.obtrudeException(failure);
+        super.obtrudeException(failure);
+    }
+
+    // ---- what is added to a future that is done runs at once, as with any other
+
+    @Override
+    public <U> CompletableFuture<U> thenApply(Function<? super T, ? extends U> function) {
+        return outcome.isDone() ? outcome.thenApply(function) : super.thenApply(function);
+    }
+
+    @Override
+    public CompletableFuture<Void> thenAccept(Consumer<? super T> action) {
+        return outcome.isDone() ? outcome.thenAccept(action) : super.thenAccept(action);
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRun(Runnable action) {
+        return outcome.isDone() ? outcome.thenRun(action) : super.thenRun(action);
+    }
+
+    @Override
+    public <U> CompletableFuture<U> thenCompose(Function<? super T, ? extends CompletionStage<U>> function) {
+        return outcome.isDone() ? outcome.thenCompose(function) : super.thenCompose(function);
+    }
+
+    @Override
+    public CompletableFuture<T> whenComplete(BiConsumer<? super T, ? super Throwable> action) {
+        return outcome.isDone() ? outcome.whenComplete(action) : super.whenComplete(action);
+    }
+
+    @Override
+    public <U> CompletableFuture<U> handle(BiFunction<? super T, Throwable, ? extends U> function) {
+        return outcome.isDone() ? outcome.handle(function) : super.handle(function);
+    }
+
+    @Override
+    public CompletableFuture<T> exceptionally(Function<Throwable, ? extends T> function) {
+        return outcome.isDone() ? outcome.exceptionally(function) : super.exceptionally(function);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.hearsay.node.callback;
+
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** What callers of a node wait for: none waits for ever, as all fail when the node stops. Any thread. */
+public final class Promises {
+    private final String node;
+    private final NodeLoop loop;
+    private final FallbackExecutor executor;
+    private final Executor fallback;
+    private final BooleanSupplier closing;
+    private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
+    private final AtomicLong last = new AtomicLong();
+
+    /**
+     * None yet.
+     *
+     * @param loop makes them
+     * @param executor where what hangs on them runs
+     * @param fallback where it does if the application has shut its executor down
+     * @param closing whether the node is stopping
+     */
+    public Promises(String node, NodeLoop loop, FallbackExecutor executor, Executor fallback, BooleanSupplier closing) {
+        this.node = node;
+        this.loop = loop;
+        this.executor = executor;
+        this.fallback = fallback;
+        this.closing = closing;
+    }
+
+    /** Returns the failure without the wrapper that dependent futures add. */
+    public static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+    }
+
+    /** A future that a caller waits for; it fails when the node is or becomes closed. */
+    public <T> CompletableFuture<T> make() {
+        return make(() -> {});
+    }
+
+    /** The same, with an action for when it fails or is cancelled. The action runs on any thread, and must not block. */
+    public <T> CompletableFuture<T> make(Runnable onFailure) {
+        CompletableFuture<T> promise = loop.promise();
+        long number = last.incrementAndGet();
+        made.put(number, promise);
+        CompletableFuture<T> earliest = promise instanceof NodeFuture<T> answer ? answer.outcome() : promise;
+        var unused = earliest.handle((value, failure) -> {
+            if (failure != null) {
+                onFailure.run();
+            }
+            made.remove(number);
+            return null;
+        });
+        if (closing.getAsBoolean()) {
+            promise.completeExceptionally(closedFailure());
+        }
+        return promise;
+    }
+
+    /** The node has stopped: nothing that was promised comes any more. */
+    public void close() {
+        made.values().forEach(promise -> fail(promise, closedFailure()));
+    }
+
+    /** Whoever waits for it goes on at once; what hangs on it runs where the application wants it. */
+    public <T> void complete(CompletableFuture<T> promise, @Nullable T value) {
+        settle(promise, value, null);
+    }
+
+    /** Fails it, likewise. */
+    public void fail(CompletableFuture<?> promise, Throwable failure) {
+        settle(promise, null, failure);
+    }
+
+    private <T> void settle(CompletableFuture<T> promise, @Nullable T value, @Nullable Throwable failure) {
+        if (promise instanceof NodeFuture<T> answer) {
+            if (answer.settle(value, failure)) {
+                run(answer.getNumberOfDependents() == 0 ? executor::executeForNews : executor, answer::publish);
+            }
+        } else if (failure == null) {
+            run(() -> promise.complete(value));
+        } else {
+            run(() -> promise.completeExceptionally(failure));
+        }
+    }
+
+    /**
+     * Runs application code where the application wants it; if it has shut its executor down, on the fallback; and here if that has ended,
+     * too, as all threads of the node have before it is closed.
+     */
+    public void run(Runnable action) {
+        run(executor, action);
+    }
+
+    private void run(Executor wanted, Runnable action) {
+        try {
+            wanted.execute(action);
+        } catch (RejectedExecutionException e) {
+            try {
+                fallback.execute(action);
+            } catch (RejectedExecutionException ended) {
+                action.run();
+            }
+        }
+    }
+
+    private IllegalStateException closedFailure() {
+        return new IllegalStateException("node '" + node + "' is closed");
+    }
+}

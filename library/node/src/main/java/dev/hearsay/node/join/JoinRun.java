@@ -1,0 +1,255 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.core.Address;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PendingJoins;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One call of join: all seeds are looked up at once, every address is tried as soon as it is known and there is room, and
+ * each gets a result. Everything on the loop.
+ */
+public final class JoinRun {
+    /** Stands where an address needed no attempt. */
+    private static final JoinResult.Seed NEEDLESS = new JoinResult.Seed("", "", false, 0, "");
+
+    /** A name may take so long to be looked up, however soon members answer each other: DNS servers are elsewhere. */
+    private static final Duration LEAST_LOOK_UP = Duration.ofSeconds(5);
+
+    /** Whoever has not answered by then keeps nobody waiting. */
+    private static final Duration PATIENCE = Duration.ofMillis(500);
+
+    /** Most attempts under way at once, where they begin with few. */
+    private static final int MOST = 64;
+
+    private final NodeLoop loop;
+    private final List<Seed> seeds;
+    private final boolean replay;
+    private final long lookUpNanos;
+    private final int few;
+    private final Predicate<Address> needless;
+    private final Consumer<JoinResult> onDone;
+
+    /** Per seed, the results of its addresses in the order of the answer; null while a result is missing. */
+    private final List<List<JoinResult.@Nullable Seed>> results = new ArrayList<>();
+
+    private final List<Boolean> lookedUp = new ArrayList<>();
+    private final Set<Long> attempts = new HashSet<>();
+    /** Addresses that wait for an attempt to end. */
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+
+    private @Nullable Runnable lookUpDeadline;
+    /** How many attempts may be under way. */
+    private int room;
+
+    private boolean widening;
+    private boolean over;
+
+    /**
+     * Prepares a join; {@link #start} begins it.
+     *
+     * @param replay whether to hear user events that the seeds remember
+     * @param onDone gets the result, unless the run is abandoned before
+     */
+    public JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<JoinResult> onDone) {
+        this(loop, setup, seeds, replay, onDone, Integer.MAX_VALUE, address -> false);
+    }
+
+    /**
+     * The same, with regard for those who are there already.
+     *
+     * @param few how many addresses are tried at the beginning, and how many more each {@link #PATIENCE}: the first that answers tells of
+     *     most of the others
+     * @param needless which addresses, when their turn comes, need not be tried; they get no result
+     */
+    JoinRun(
+            NodeLoop loop,
+            NodeSetup setup,
+            List<Seed> seeds,
+            boolean replay,
+            Consumer<JoinResult> onDone,
+            int few,
+            Predicate<Address> needless) {
+        this.loop = loop;
+        this.seeds = seeds;
+        this.replay = replay;
+        this.lookUpNanos = Math.max(setup.config().streamTimeoutNanos(), LEAST_LOOK_UP.toNanos());
+        this.few = few;
+        this.room = few;
+        this.needless = needless;
+        this.onDone = onDone;
+        for (int i = 0; i < seeds.size(); i++) {
+            results.add(new ArrayList<>());
+            lookedUp.add(false);
+        }
+    }
+
+    /**
+     * Begins, on the loop.
+     *
+     * @param resolver the addresses of a seed, at least one; fails with {@link Seed.Unresolved} if there are none
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // What a lookup brings is taken over by resolved().
+    public void start(Function<Seed, CompletableFuture<List<Address>>> resolver) {
+        lookUpDeadline = loop.schedule(this::lookUpTimedOut, lookUpNanos);
+        for (int i = 0; i < seeds.size(); i++) {
+            int index = i;
+            resolver.apply(seeds.get(i))
+                    .whenComplete((addresses, failure) -> loop.execute(() -> resolved(index, addresses, failure)));
+        }
+        finishIfComplete();
+    }
+
+    /** Gives up what is still under way; {@code onDone} is not called any more. */
+    public void abandon() {
+        end();
+        for (long attempt : new ArrayList<>(attempts)) {
+            loop.abandonJoin(attempt);
+        }
+    }
+
+    private void resolved(int index, @Nullable List<Address> addresses, @Nullable Throwable failure) {
+        if (over || lookedUp.get(index)) {
+            return;
+        }
+        lookedUp.set(index, true);
+        List<JoinResult.@Nullable Seed> slots = results.get(index);
+        if (addresses == null) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            String error = cause instanceof Seed.Unresolved ? cause.getMessage() : null;
+            slots.add(failed(index, error == null ? String.valueOf(cause) : error));
+            finishIfComplete();
+            return;
+        }
+        for (int i = 0; i < addresses.size(); i++) {
+            slots.add(null);
+        }
+        for (int i = 0; i < addresses.size(); i++) {
+            int slot = i;
+            waiting.add(() -> attempt(index, slot, addresses.get(slot)));
+        }
+        next();
+    }
+
+    private void next() {
+        while (!over && attempts.size() < room && !waiting.isEmpty()) {
+            waiting.remove().run();
+        }
+        if (!over && !widening && !waiting.isEmpty()) {
+            widening = true;
+            loop.schedule(this::widen, PATIENCE.toNanos());
+        }
+        finishIfComplete();
+    }
+
+    private void widen() {
+        widening = false;
+        room = Math.max(few, Math.min(room + few, MOST));
+        next();
+    }
+
+    private void attempt(int index, int slot, Address address) {
+        String text = seeds.get(index).text();
+        if (needless.test(address)) {
+            results.get(index).set(slot, NEEDLESS);
+        } else if (address.equals(loop.snapshot().self().address())) {
+            results.get(index).set(slot, JoinResult.Seed.self(text, address.toString()));
+        } else {
+            join(address, outcome -> answered(index, slot, address, outcome));
+        }
+    }
+
+    private void join(Address address, Consumer<PendingJoins.Outcome> onOutcome) {
+        long[] number = new long[1];
+        number[0] = loop.join(address, replay, outcome -> {
+            attempts.remove(number[0]);
+            if (outcome.members() > 1) {
+                // An application looks up services right after its join. Only the seed is sure to know this node yet.
+                loop.execute(() -> loop.turn((node, now, out) -> node.state().compareWith(address, now, out)));
+            }
+            onOutcome.accept(outcome);
+        });
+        attempts.add(number[0]);
+    }
+
+    private void answered(int index, int slot, Address address, PendingJoins.Outcome outcome) {
+        PendingJoins.Holder holder = outcome.holder();
+        if (outcome.self() || holder == null) {
+            settle(index, slot, address, outcome);
+        } else {
+            new NameHolderCheck(
+                            loop,
+                            this::join,
+                            () -> over,
+                            address,
+                            holder,
+                            verdict -> settle(index, slot, address, verdict))
+                    .look();
+        }
+    }
+
+    private void settle(int index, int slot, Address address, PendingJoins.Outcome outcome) {
+        String text = seeds.get(index).text();
+        boolean joined = outcome.error().isEmpty();
+        results.get(index)
+                .set(
+                        slot,
+                        outcome.self()
+                                ? JoinResult.Seed.self(text, address.toString())
+                                : new JoinResult.Seed(
+                                        text, address.toString(), joined, outcome.members(), outcome.error()));
+        next();
+    }
+
+    private void lookUpTimedOut() {
+        for (int i = 0; i < seeds.size(); i++) {
+            resolved(
+                    i,
+                    null,
+                    new Seed.Unresolved(
+                            seeds.get(i),
+                            "no answer within " + Duration.ofNanos(lookUpNanos).toMillis() + " ms"));
+        }
+    }
+
+    private void finishIfComplete() {
+        if (over || lookedUp.contains(false) || results.stream().anyMatch(slots -> slots.contains(null))) {
+            return;
+        }
+        end();
+        List<JoinResult.Seed> all = new ArrayList<>();
+        for (List<JoinResult.@Nullable Seed> slots : results) {
+            for (JoinResult.@Nullable Seed result : slots) {
+                if (result != null && !result.equals(NEEDLESS)) {
+                    all.add(result);
+                }
+            }
+        }
+        onDone.accept(new JoinResult(List.copyOf(all)));
+    }
+
+    private void end() {
+        over = true;
+        if (lookUpDeadline != null) {
+            lookUpDeadline.run();
+        }
+    }
+
+    private JoinResult.Seed failed(int index, String error) {
+        return new JoinResult.Seed(seeds.get(index).text(), "", false, 0, error);
+    }
+}

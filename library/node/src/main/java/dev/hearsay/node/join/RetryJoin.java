@@ -1,0 +1,203 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PublishedView;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks a node's seeds until they have done their job, and then again now and then: it looks the names up anew and joins
+ * whoever is not a live member. So nodes find each other whose names were not there when they started, and two halves of a
+ * cluster that have forgotten each other.
+ *
+ * <p>Everything on the loop. One round after the other, with a pause between them that is a little different each time, so that
+ * nodes which started together do not ask together.
+ */
+public final class RetryJoin {
+    /** So many addresses are tried first, and so many more each half second: a thousand nodes that start together ask the same seeds. */
+    static final int FEW = 3;
+
+    /** Nobody is expected to answer sooner; after that, who has found nobody says so, once. */
+    static final Duration QUIET = Duration.ofSeconds(30);
+
+    private static final Logger log = LoggerFactory.getLogger(RetryJoin.class);
+
+    private final NodeSetup setup;
+    private final String name;
+    private final NodeLoop loop;
+    private final Function<Seed, CompletableFuture<List<Address>>> resolver;
+    private final Consumer<Runnable> executor;
+    private final Prng random;
+
+    private Seeds seeds = Seeds.of();
+    private List<Seed> parsed = List.of();
+    private @Nullable JoinRun round;
+    private @Nullable Runnable pause;
+    private long pauseEnds;
+    private volatile boolean firstRound;
+    private boolean reached;
+    private boolean told;
+    private long aloneSince;
+    private long members = -1;
+    private Set<Address> live = Set.of();
+
+    /**
+     * Makes it for a node; {@link #begin} begins.
+     *
+     * @param resolver as {@link JoinRun#start} takes it
+     * @param executor where the application is called
+     */
+    public RetryJoin(
+            NodeSetup setup,
+            NodeLoop loop,
+            Function<Seed, CompletableFuture<List<Address>>> resolver,
+            Consumer<Runnable> executor) {
+        this.setup = setup;
+        this.name = setup.name();
+        this.loop = loop;
+        this.resolver = resolver;
+        this.executor = executor;
+        this.random = new Prng(Prng.mix(name.hashCode()));
+    }
+
+    /**
+     * Understands the seeds, on any thread; returns what asks them from now on, instead of others before, on the loop.
+     *
+     * @throws IllegalArgumentException if a seed cannot be understood
+     */
+    public Runnable begin(Seeds wanted) {
+        List<Seed> understood = Seed.parse(wanted.addresses(), setup.port());
+        return () -> {
+            if (round != null) {
+                round.abandon();
+            }
+            seeds = wanted;
+            parsed = understood;
+            firstRound = true;
+            reached = false;
+            told = false;
+            aloneSince = loop.nanoTime();
+            ask();
+        };
+    }
+
+    /** Whether the seeds are being asked for the first time; any thread. */
+    public boolean inFirstRound() {
+        return firstRound;
+    }
+
+    /** The members have changed: whoever is alone all at once does not wait as long as one in company. */
+    public void onChange() {
+        if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
+            aloneSince = loop.nanoTime();
+            told = false;
+            pause(Seeds.WHILE_ALONE);
+        }
+    }
+
+    private void ask() {
+        cancelPause();
+        if (loop.stopped() || parsed.isEmpty() || gone()) {
+            firstRound = false;
+            return;
+        }
+        int before = loop.snapshot().live();
+        JoinRun next =
+                new JoinRun(loop, setup, parsed, seeds.replay(), result -> asked(result, before), FEW, this::isLive);
+        round = next;
+        next.start(resolver);
+    }
+
+    private void asked(JoinResult result, int before) {
+        round = null;
+        if (loop.stopped()) {
+            return;
+        }
+        loop.publish();
+        firstRound = false;
+        tell(result, before);
+        reached |= result.contacted() > 0 || !alone();
+        pause(!reached ? seeds.retry() : alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY);
+        Consumer<? super JoinResult> listener = seeds.onAsked();
+        executor.accept(() -> listener.accept(result));
+    }
+
+    private void tell(JoinResult result, int before) {
+        int now = loop.snapshot().live();
+        if (result.contacted() > 0 && now > before) {
+            log.info(
+                    "node '{}' has joined through its seeds: {}. It sees {} live members",
+                    name,
+                    result.seeds().stream()
+                            .filter(JoinResult.Seed::joined)
+                            .map(JoinResult.Seed::address)
+                            .toList(),
+                    now);
+        }
+        if (!alone()) {
+            aloneSince = loop.nanoTime();
+            told = false;
+        } else if (!told && loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
+            told = true;
+            log.warn(
+                    "node '{}' is alone: none of its seeds has answered for {} s. It goes on asking. {}",
+                    name,
+                    Duration.ofNanos(loop.nanoTime() - aloneSince).toSeconds(),
+                    result.failures());
+        }
+    }
+
+    /** Whether the node says goodbye or has: then it looks for nobody. */
+    private boolean gone() {
+        Member self = loop.snapshot().self();
+        return self.leaving() || !self.state().live();
+    }
+
+    private boolean alone() {
+        return loop.snapshot().live() <= 1;
+    }
+
+    /** Whether another live member is known at that address; the members are gone through once for each change of them. */
+    private boolean isLive(Address address) {
+        PublishedView snapshot = loop.snapshot();
+        if (snapshot.version() != members) {
+            members = snapshot.version();
+            live = new HashSet<>();
+            for (Member member : snapshot.members()) {
+                if (member.state().live() && !member.name().equals(name)) {
+                    live.add(member.address());
+                }
+            }
+        }
+        return live.contains(address);
+    }
+
+    /** Waits for that time, a quarter more or less. */
+    private void pause(Duration time) {
+        cancelPause();
+        long nanos = time.toNanos() / 4 * 3 + random.delayBelow(time.toNanos() / 2);
+        pauseEnds = loop.nanoTime() + nanos;
+        pause = loop.schedule(this::ask, nanos);
+    }
+
+    private void cancelPause() {
+        if (pause != null) {
+            pause.run();
+            pause = null;
+        }
+    }
+}

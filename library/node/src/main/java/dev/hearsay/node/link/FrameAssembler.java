@@ -1,0 +1,75 @@
+package dev.hearsay.node.link;
+
+import dev.hearsay.api.message.Request;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Joins the chunks of one kind on one link into frames. */
+final class FrameAssembler {
+    private final Links links;
+    private final Link link;
+    private final Frame.Kind kind;
+
+    /** Null between frames, and while one is skipped. */
+    private @Nullable Frame partial;
+
+    private int missing;
+
+    FrameAssembler(Links links, Link link, Frame.Kind kind) {
+        this.links = links;
+        this.link = link;
+        this.kind = kind;
+    }
+
+    void onFirst(ByteBuffer chunk) {
+        int length = chunk.getInt();
+        byte[] head = Chunks.field(chunk);
+        if (missing > 0
+                || length < chunk.remaining()
+                || length > Request.MAX_BYTES
+                || head.length > Frame.MAX_HEAD_BYTES) {
+            link.fail("it sent a frame with a wrong length");
+        } else if (length == chunk.remaining()) {
+            byte[] body = new byte[length];
+            chunk.get(body);
+            links.receiver(kind).onFrame(link, new Frame(kind, head, body));
+        } else if (links.counters.get(LinkCount.LINK_BYTES_PARTIAL) + length > links.config.maxBufferedBytes()) {
+            missing = length - chunk.remaining();
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
+            links.receiver(kind).onDropped(link, head);
+        } else {
+            missing = length;
+            partial = new Frame(kind, head, new byte[length]);
+            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, length);
+            onMore(chunk);
+        }
+    }
+
+    void onMore(ByteBuffer chunk) {
+        int length = chunk.remaining();
+        if (length == 0 || length > missing) {
+            link.fail("it sent a piece that belongs to no frame");
+            return;
+        }
+        missing -= length;
+        Frame frame = partial;
+        if (frame != null) {
+            chunk.get(frame.body(), frame.body().length - missing - length, length);
+            if (missing == 0) {
+                clear();
+                links.receiver(kind).onFrame(link, frame);
+            }
+        }
+    }
+
+    boolean busy() {
+        return missing > 0;
+    }
+
+    void clear() {
+        if (partial != null) {
+            links.counters.add(LinkCount.LINK_BYTES_PARTIAL, -partial.body().length);
+            partial = null;
+        }
+    }
+}

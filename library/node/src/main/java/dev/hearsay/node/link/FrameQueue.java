@@ -1,0 +1,90 @@
+package dev.hearsay.node.link;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** The frames of one kind that wait for one link. Cuts them into chunks. */
+final class FrameQueue {
+    /** Counted for each frame, so that empty ones are bounded too. */
+    private static final int OVERHEAD_BYTES = 64;
+
+    /** A queue this short always takes a small frame: a stalled member must not silence the links to others. */
+    private static final int RESERVE_BYTES = 256 << 10;
+
+    private final Links links;
+    private final Deque<Frame> frames = new ArrayDeque<>();
+    private long bytes;
+
+    /** How much of the first frame's body has been written. */
+    private int offset;
+
+    FrameQueue(Links links) {
+        this.links = links;
+    }
+
+    boolean offer(Frame frame) {
+        boolean full = bytes >= links.config.maxBytesInFlight()
+                || links.counters.get(LinkCount.LINK_BYTES_QUEUED) + frame.body().length
+                        > links.config.maxBufferedBytes();
+        if (full && bytes + weight(frame) > RESERVE_BYTES) {
+            return false;
+        }
+        frames.add(frame);
+        count(weight(frame));
+        return true;
+    }
+
+    /** Removes a frame, unless its transfer has begun. */
+    boolean withdraw(Frame frame) {
+        boolean removed = (offset == 0 || frames.peek() != frame) && frames.remove(frame);
+        if (removed) {
+            count(-weight(frame));
+        }
+        return removed;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns the length of the chunk. */
+    int writeChunk(Connection connection) {
+        Frame frame = frames.element();
+        byte kind = (byte) frame.kind().ordinal();
+        byte[] body = frame.body();
+        byte[] prefix = offset > 0
+                ? new byte[] {Chunks.MORE, kind}
+                : ByteBuffer.allocate(8 + frame.head().length)
+                        .put(Chunks.FIRST)
+                        .put(kind)
+                        .putInt(body.length)
+                        .putShort((short) frame.head().length)
+                        .put(frame.head())
+                        .array();
+        int length = Math.min(Frame.PIECE_BYTES, body.length - offset);
+        connection.write(prefix, body, offset, length);
+        links.counters.add(LinkCount.LINK_BYTES_OUT, prefix.length + length);
+        frame.begun = true;
+        offset += length;
+        if (offset == body.length) {
+            offset = 0;
+            count(-weight(frames.remove()));
+        }
+        return prefix.length + length;
+    }
+
+    void clear() {
+        frames.clear();
+        count(-bytes);
+    }
+
+    private void count(long more) {
+        bytes += more;
+        links.counters.add(LinkCount.LINK_BYTES_QUEUED, more);
+    }
+
+    private static long weight(Frame frame) {
+        return (long) OVERHEAD_BYTES + frame.head().length + frame.body().length;
+    }
+}

@@ -1,0 +1,401 @@
+package dev.hearsay.node.link;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Frames to and from one member. Each arrives once and in the order of its kind, or the link goes down. On the loop.
+ *
+ * <p>An idle link closes by agreement, so that no frame is lost. One side stops sending, and says how many chunks it has received. The other
+ * agrees only if it has sent no more. Frames that were queued meanwhile go over a new connection.
+ *
+ * <p>A proposal with a count that cannot be right serves as a ping ({@link Liveness}), because every release declines it.
+ */
+public final class Link {
+    private static final Frame.Kind[] KINDS = Frame.Kind.values();
+    private static final Logger log = LoggerFactory.getLogger(Link.class);
+
+    private static final byte[] PING =
+            ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
+
+    private enum Phase {
+        DIALING,
+        AWAITING_WELCOME,
+        AWAITING_HELLO,
+        AWAITING_ADMISSION,
+        OPEN,
+        RETIRING,
+        CLOSED
+    }
+
+    private final Links links;
+    private final FrameQueue[] queues = new FrameQueue[KINDS.length];
+    private final FrameAssembler[] assemblers = new FrameAssembler[KINDS.length];
+    private final Connection.Listener listener = new Events();
+    private final Liveness liveness;
+    private @Nullable Connection connection;
+    private @Nullable Address address;
+    private String member = "";
+    private Phase phase = Phase.CLOSED;
+    private Runnable cancelTimer = () -> {};
+    private int turn;
+    private int holds;
+    private int answersOwed;
+    private long chunksOut;
+    private long chunksIn;
+    private long lastUse;
+
+    /** Orders this node's connections by the end of their handshakes. A member changes links in that order. */
+    private long number;
+
+    private boolean carriesMessages;
+
+    /** The member's one-way messages have moved on to a later link. */
+    private boolean superseded;
+
+    Link(Links links) {
+        this.links = links;
+        this.liveness = new Liveness(links, this);
+        Arrays.setAll(queues, kind -> new FrameQueue(links));
+        Arrays.setAll(assemblers, kind -> new FrameAssembler(links, this, KINDS[kind]));
+    }
+
+    /** Returns the name of the member at the other end. */
+    public String member() {
+        return member;
+    }
+
+    /** Queues a frame. Returns false if the link is closed or its queue is full. Never calls a receiver. */
+    public boolean send(Frame frame) {
+        if (phase == Phase.CLOSED || !queues[frame.kind().ordinal()].offer(frame)) {
+            return false;
+        }
+        pump();
+        return true;
+    }
+
+    /** Returns how many bytes of this kind wait for the connection. */
+    public long queuedBytes(Frame.Kind kind) {
+        return queues[kind.ordinal()].bytes();
+    }
+
+    /** Aborts the link and drops all that has not arrived. Receivers on both sides hear that it is down. */
+    public void fail(String reason) {
+        if (phase != Phase.CLOSED) {
+            requireNonNull(connection).abort();
+            goDown(reason);
+        }
+    }
+
+    private void goDown(String reason) {
+        log.debug("the link to '{}' is down: {}", member, reason);
+        discard();
+        links.onDown(this, reason);
+    }
+
+    /** Takes back a frame. Returns false if its transfer has begun. */
+    public boolean withdraw(Frame frame) {
+        return queues[frame.kind().ordinal()].withdraw(frame);
+    }
+
+    /** Keeps the link open while a reply is due. */
+    public void hold() {
+        holds++;
+        liveness.watch();
+    }
+
+    public void release() {
+        holds--;
+    }
+
+    /** Counts the member's unanswered requests. It would not agree to close while there are any. */
+    public void owe(int answers) {
+        answersOwed += answers;
+    }
+
+    long lastUse() {
+        return lastUse;
+    }
+
+    void dial(String name, Address to) {
+        member = name;
+        address = to;
+        chunksIn = 0;
+        chunksOut = 0;
+        begin();
+        enter(Phase.DIALING);
+        connection = links.dial(name, to, listener);
+    }
+
+    Connection.Listener accept(Connection accepted) {
+        connection = accepted;
+        begin();
+        enter(Phase.AWAITING_HELLO);
+        return listener;
+    }
+
+    private void begin() {
+        number = Long.MAX_VALUE;
+        carriesMessages = false;
+        superseded = false;
+        liveness.reset();
+    }
+
+    /** Returns whether this is an earlier link to the same member. */
+    boolean precedes(Link other) {
+        return number < other.number && member.equals(other.member);
+    }
+
+    void supersede() {
+        superseded = true;
+    }
+
+    boolean isOpen() {
+        return phase == Phase.OPEN;
+    }
+
+    /** Returns whether all that was sent has arrived and been answered, so that the next frame may take another link. */
+    boolean drained() {
+        return isOpen() && !needed() && liveness.confirmed();
+    }
+
+    void ping() {
+        control(Chunks.IDLE, PING);
+    }
+
+    /** Compares the link with the member list. */
+    void onMemberChanged() {
+        Member known = links.loop.member(member);
+        if (phase == Phase.AWAITING_ADMISSION) {
+            if (known != null) {
+                address = known.address();
+                control(Chunks.WELCOME, Frame.EMPTY);
+                enter(Phase.OPEN);
+                links.onAdmitted(this);
+            }
+        } else if (known == null || known.claimed() == MemberState.DEAD) {
+            fail("it has failed");
+        } else if (!known.address().equals(requireNonNull(address))) {
+            fail("it has moved to " + known.address());
+        }
+    }
+
+    boolean mayRetire() {
+        return phase == Phase.OPEN && answersOwed == 0 && !needed();
+    }
+
+    /** Proposes to close. */
+    void retire() {
+        control(Chunks.IDLE, ByteBuffer.allocate(Long.BYTES).putLong(chunksIn).array());
+        enter(Phase.RETIRING);
+    }
+
+    void close() {
+        requireNonNull(connection).close();
+        discard();
+    }
+
+    private void discard() {
+        phase = Phase.CLOSED;
+        cancelTimer.run();
+        liveness.reset();
+        Arrays.stream(queues).forEach(FrameQueue::clear);
+        Arrays.stream(assemblers).forEach(FrameAssembler::clear);
+        links.onClosed(this);
+    }
+
+    /** Returns whether a reply is due, or a frame is under way. */
+    boolean needed() {
+        return holds > 0 || transferring();
+    }
+
+    private boolean transferring() {
+        return Arrays.stream(queues).anyMatch(queue -> queue.bytes() > 0)
+                || Arrays.stream(assemblers).anyMatch(FrameAssembler::busy);
+    }
+
+    private void enter(Phase next) {
+        phase = next;
+        if (next == Phase.OPEN && number == Long.MAX_VALUE) {
+            number = links.nextUse();
+        }
+        long delay = switch (next) {
+            case OPEN -> links.config.idleTimeout().toNanos();
+            // The opener must still be there to hear the refusal.
+            case AWAITING_ADMISSION -> links.handshakeNanos / 2;
+            default -> links.handshakeNanos;
+        };
+        long chunks = chunksIn + chunksOut;
+        cancelTimer.run();
+        cancelTimer = links.loop.schedule(() -> onTimer(chunks != chunksIn + chunksOut), delay);
+        liveness.watch();
+    }
+
+    private void onTimer(boolean used) {
+        if (phase == Phase.AWAITING_ADMISSION) {
+            refuse("'" + member + "' is not among its members");
+        } else if (phase != Phase.OPEN) {
+            fail("it did not answer within " + links.handshakeNanos / 1_000_000 + " ms");
+        } else if (!used && transferring()) {
+            fail("a transfer stalled for " + links.config.idleTimeout().toMillis() + " ms");
+        } else if (used || holds > 0) {
+            enter(Phase.OPEN);
+        } else {
+            retire();
+        }
+    }
+
+    private void pump() {
+        Connection open = requireNonNull(connection);
+        int empty = 0;
+        while (empty < queues.length && phase == Phase.OPEN && open.writable()) {
+            turn = (turn + 1) % queues.length;
+            if (queues[turn].bytes() == 0) {
+                empty++;
+            } else {
+                empty = 0;
+                chunksOut++;
+                lastUse = links.nextUse();
+                liveness.onWritten(queues[turn].writeChunk(open));
+            }
+        }
+    }
+
+    private void resume() {
+        pump();
+        links.onWritable(this);
+    }
+
+    private void control(byte type, byte[] content) {
+        requireNonNull(connection).write(new byte[] {type}, content, 0, content.length);
+    }
+
+    private void refuse(String reason) {
+        control(Chunks.REFUSE, reason.getBytes(UTF_8));
+        requireNonNull(connection).close();
+        goDown(reason);
+    }
+
+    private void read(ByteBuffer chunk) {
+        byte type = chunk.get();
+        boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
+        liveness.onHeard(true);
+        if (type == Chunks.STAY && liveness.onAnswer()) {
+            return;
+        }
+        if (open && (type == Chunks.FIRST || type == Chunks.MORE)) {
+            onPiece(type, chunk);
+        } else if (open && type == Chunks.IDLE) {
+            onIdle(chunk.getLong());
+        } else if (phase == Phase.AWAITING_HELLO && type == Chunks.HELLO) {
+            onHello(new String(Chunks.field(chunk), UTF_8), Chunks.text(chunk));
+        } else if ((phase == Phase.AWAITING_WELCOME && type == Chunks.WELCOME)
+                || (phase == Phase.RETIRING && type == Chunks.STAY)) {
+            enter(Phase.OPEN);
+            resume();
+        } else if (phase == Phase.RETIRING && type == Chunks.BYE) {
+            onRetired();
+        } else if (type == Chunks.REFUSE) {
+            fail("it refused the link: " + Chunks.text(chunk));
+        } else {
+            fail("it sent an unexpected chunk of type " + type);
+        }
+    }
+
+    private void onHello(String from, String to) {
+        if (!to.equals(links.self())) {
+            refuse("another member has that address");
+        } else if (links.size() > links.config.maxLinks()) {
+            refuse("its maxLinks is " + links.config.maxLinks());
+        } else {
+            // A new member's first request can be faster than the gossip about it.
+            member = from;
+            enter(Phase.AWAITING_ADMISSION);
+            onMemberChanged();
+        }
+    }
+
+    private void onPiece(byte type, ByteBuffer chunk) {
+        chunksIn++;
+        lastUse = links.nextUse();
+        links.counters.add(LinkCount.LINK_BYTES_IN, chunk.remaining() + 1L);
+        int kind = Byte.toUnsignedInt(chunk.get());
+        if (kind == Frame.Kind.MESSAGE.ordinal() && !admitMessage()) {
+            fail("it has moved on to another connection");
+        } else if (kind >= KINDS.length) {
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, type == Chunks.FIRST ? 1 : 0);
+        } else if (type == Chunks.FIRST) {
+            assemblers[kind].onFirst(chunk);
+        } else {
+            assemblers[kind].onMore(chunk);
+        }
+    }
+
+    /** A member sends on one link at a time. What arrives on an earlier one is late, and would break the order. */
+    private boolean admitMessage() {
+        if (!carriesMessages) {
+            carriesMessages = true;
+            links.before(this).forEach(Link::supersede);
+        }
+        return !superseded;
+    }
+
+    private void onIdle(long received) {
+        if (received != chunksOut || needed() || liveness.pinging()) {
+            control(Chunks.STAY, Frame.EMPTY);
+        } else {
+            control(Chunks.BYE, Frame.EMPTY);
+            close();
+        }
+    }
+
+    private void onRetired() {
+        if (transferring()) {
+            requireNonNull(connection).close();
+            dial(member, requireNonNull(address));
+        } else {
+            close();
+        }
+    }
+
+    private final class Events implements Connection.Listener {
+        @Override
+        public void onChunk(ByteBuffer chunk) {
+            try {
+                read(chunk);
+            } catch (BufferUnderflowException e) {
+                fail("it sent a truncated chunk");
+            }
+        }
+
+        @Override
+        public void onBytes() {
+            liveness.onHeard(false);
+        }
+
+        @Override
+        public void onWritable() {
+            if (phase == Phase.DIALING) {
+                phase = Phase.AWAITING_WELCOME;
+                control(Chunks.HELLO, Chunks.hello(links.self(), member));
+            } else if (phase == Phase.OPEN) {
+                resume();
+            }
+        }
+
+        @Override
+        public void onClosed(String reason) {
+            fail(reason);
+        }
+    }
+}

@@ -1,0 +1,240 @@
+package dev.hearsay.node.link;
+
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.UnsupportedMemberException;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * A node's links, by member. They open on demand, and both sides use them. Two members that dial each other at once get two links, and each
+ * keeps sending on its own. On the loop.
+ */
+public final class Links {
+    /** Takes the frames of some kinds. It hears of links once one of its frames has arrived, or it has {@linkplain #listen asked}. */
+    public interface Receiver {
+        /** A frame has arrived, and belongs to the receiver. A {@link java.nio.BufferUnderflowException} fails the link. */
+        void onFrame(Link link, Frame frame);
+
+        /** A link has failed, and frames may be lost in both directions. An idle link closes without this notice. */
+        void onDown(Link link, String reason);
+
+        /** The link's queues may have shrunk. */
+        default void onWritable(Link link) {}
+
+        /** There is no room for the body of the frame with this head. */
+        default void onDropped(Link link, byte[] head) {
+            link.fail("a frame from it exceeds maxBufferedBytes");
+        }
+    }
+
+    public final NodeLoop loop;
+    public final MessageConfig config;
+    final long handshakeNanos;
+    public final Counters<LinkCount> counters = new Counters<>("hearsay.", LinkCount.class);
+
+    private final String self;
+    private final Connection.Dialer dialer;
+    private final Function<Frame.Kind, Receiver> factory;
+    private final Map<Frame.Kind, Receiver> receivers = new EnumMap<>(Frame.Kind.class);
+    private final List<Receiver> listeners = new ArrayList<>();
+    private final Set<Link> all = new LinkedHashSet<>();
+    private final Map<String, Link> sending = new HashMap<>();
+    private long uses;
+
+    /** Opens nothing yet. The factory is asked when the first frame of a kind arrives. Any thread. */
+    public Links(NodeLoop loop, NodeSetup setup, Connection.Dialer dialer, Function<Frame.Kind, Receiver> factory) {
+        this.loop = loop;
+        this.self = setup.name();
+        this.config = setup.messages();
+        this.handshakeNanos = setup.config().streamTimeoutNanos();
+        this.dialer = dialer;
+        this.factory = factory;
+    }
+
+    /**
+     * Returns the link to a member, and opens it if needed. Ask for each frame, because idle links close.
+     *
+     * @throws dev.hearsay.api.message.RequestException if the member is not live or has no links, or too many are open
+     */
+    public Link to(String member) {
+        Link link = sending.get(member);
+        if (link == null) {
+            Address address = addressOf(member);
+            makeRoom();
+            if (all.size() >= config.maxLinks()) {
+                throw new OverloadedException(
+                        member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
+            }
+            link = add();
+            sending.put(member, link);
+            link.dial(member, address);
+        }
+        return link;
+    }
+
+    /**
+     * Dials a member's last address once, even if it has failed. Runs the action if its machine refuses, which shows that
+     * the process is gone. Silence shows nothing.
+     */
+    public void checkGone(String member, Runnable onGone) {
+        Member known = loop.member(member);
+        if (known != null && !loop.stopped()) {
+            new RefusalProbe(onGone).start(this, known);
+        }
+    }
+
+    /** Tells the receiver about all links. Repeating it has no effect. */
+    public void listen(Receiver receiver) {
+        if (!listeners.contains(receiver)) {
+            listeners.add(receiver);
+        }
+    }
+
+    /** Takes a connection that a peer opened, and returns its listener. */
+    public Connection.Listener accept(Connection connection) {
+        makeRoom();
+        return add().accept(connection);
+    }
+
+    /** Follows the member list. */
+    public void onEvents(List<Event> events) {
+        Set<String> changed = new LinkedHashSet<>();
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent about) {
+                changed.add(about.member().name());
+            }
+        }
+        if (!changed.isEmpty()) {
+            all.stream()
+                    .filter(link -> changed.contains(link.member()))
+                    .toList()
+                    .forEach(Link::onMemberChanged);
+        }
+    }
+
+    /** Closes all links without telling the receivers. */
+    public void stop() {
+        List.copyOf(all).forEach(Link::close);
+    }
+
+    /** Returns the counters. Any thread. */
+    public Counters<?> counters() {
+        return counters;
+    }
+
+    private Address addressOf(String name) {
+        Member member = loop.member(name);
+        if (loop.stopped()) {
+            throw unreachable(name, "this node is closed");
+        }
+        if (member == null) {
+            throw unreachable(name, "no member has that name");
+        }
+        // Damping is one node's view. Both ends must agree on a link, so a damped member that answers has one.
+        if (!member.claimed().live()) {
+            throw unreachable(name, member.state() == MemberState.LEFT ? "it has left" : "it has failed");
+        }
+        if (!Trailer.decode(member.meta()).capabilities().contains(Capability.LINKS)) {
+            throw new UnsupportedMemberException(
+                    name,
+                    "member '" + name + "' cannot take requests: it lacks the capability 'links', "
+                            + "as Serf and earlier versions of Hearsay do. Use a query instead");
+        }
+        return member.address();
+    }
+
+    private static MemberUnreachableException unreachable(String member, String reason) {
+        return unreachable(member, reason, false);
+    }
+
+    public static MemberUnreachableException unreachable(String member, String reason, boolean sent) {
+        return new MemberUnreachableException(member, "cannot reach '" + member + "': " + reason, sent);
+    }
+
+    /** Closing takes a round trip, so it starts before the limit is reached. */
+    private void makeRoom() {
+        if (all.size() >= config.maxLinks() - config.maxLinks() / 4) {
+            all.stream()
+                    .filter(Link::mayRetire)
+                    .min(Comparator.comparingLong(Link::lastUse))
+                    .ifPresent(Link::retire);
+        }
+    }
+
+    private Link add() {
+        Link link = new Link(this);
+        all.add(link);
+        counters.add(LinkCount.LINKS, 1);
+        counters.add(LinkCount.LINKS_OPENED, 1);
+        return link;
+    }
+
+    String self() {
+        return self;
+    }
+
+    int size() {
+        return all.size();
+    }
+
+    long nextUse() {
+        return ++uses;
+    }
+
+    Connection dial(String member, Address address, Connection.Listener listener) {
+        return member.equals(self) ? LocalConnection.dial(this, listener) : dialer.dial(address, listener);
+    }
+
+    Receiver receiver(Frame.Kind kind) {
+        Receiver receiver = receivers.get(kind);
+        if (receiver == null) {
+            receiver = factory.apply(kind);
+            receivers.put(kind, receiver);
+            listen(receiver);
+        }
+        return receiver;
+    }
+
+    /** Returns the earlier links to the same member. */
+    List<Link> before(Link link) {
+        return all.stream().filter(other -> other.precedes(link)).toList();
+    }
+
+    /** A member dials only when it has no link to send on, so it may have aborted the earlier one unheard. */
+    void onAdmitted(Link link) {
+        sending.merge(link.member(), link, (earlier, later) -> earlier.drained() ? later : earlier);
+    }
+
+    void onWritable(Link link) {
+        List.copyOf(listeners).forEach(receiver -> receiver.onWritable(link));
+    }
+
+    void onClosed(Link link) {
+        all.remove(link);
+        sending.remove(link.member(), link);
+        counters.add(LinkCount.LINKS, -1);
+    }
+
+    void onDown(Link link, String reason) {
+        counters.add(LinkCount.LINKS_FAILED, 1);
+        List.copyOf(listeners).forEach(receiver -> receiver.onDown(link, reason));
+    }
+}

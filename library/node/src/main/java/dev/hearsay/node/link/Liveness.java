@@ -1,0 +1,110 @@
+package dev.hearsay.node.link;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fails a link that hears nothing while answers are due. Writing proves nothing: when a firewall forgets a connection,
+ * the kernel takes data for a quarter of an hour.
+ *
+ * <p>A link in use pings its peer, whose loop answers however slow its handlers are. A ping also follows each piece of a
+ * long transfer, so answers keep coming on a slow link. Silence is counted in ticks, so a pause of this node costs only
+ * one. On the loop.
+ */
+final class Liveness {
+    /** With the tick before the ping, a dead link lasts for nine tenths of the stream timeout at most. */
+    private static final int SILENT_TICKS = 5;
+
+    /** A shorter stream timeout would take an ordinary pause or a few lost segments for a dead link. */
+    private static final long MIN_TIMEOUT_NANOS = 10_000_000_000L;
+
+    private final Links links;
+    private final Link link;
+    private final long tickNanos;
+    private @Nullable Runnable cancelTimer;
+    private int unansweredPings;
+    private int bytesSincePing;
+    private int silentTicks;
+    private boolean heard;
+
+    /** Whether a chunk is arriving bit by bit. Its sender needs signs of life meanwhile. */
+    private boolean trickling;
+
+    Liveness(Links links, Link link) {
+        this.links = links;
+        this.link = link;
+        this.tickNanos = Math.max(MIN_TIMEOUT_NANOS, links.handshakeNanos) * 3 / 20;
+    }
+
+    /** A piece of a frame has been written. */
+    void onWritten(int bytes) {
+        bytesSincePing += bytes;
+        if (bytesSincePing >= Frame.PIECE_BYTES) {
+            ping();
+        }
+        watch();
+    }
+
+    /** Something has arrived: a whole chunk, or a part of one. */
+    void onHeard(boolean whole) {
+        heard = true;
+        trickling = !whole;
+        watch();
+    }
+
+    /** Takes an answer. Returns false if no ping waits for one. */
+    boolean onAnswer() {
+        boolean due = pinging();
+        unansweredPings -= due ? 1 : 0;
+        return due;
+    }
+
+    boolean pinging() {
+        return unansweredPings > 0;
+    }
+
+    /** Returns whether the peer is known to have all that was written. */
+    boolean confirmed() {
+        return bytesSincePing == 0 && !pinging();
+    }
+
+    /** Starts the timer if answers are due. */
+    void watch() {
+        if (cancelTimer == null && link.isOpen() && (pinging() || needsPing())) {
+            cancelTimer = links.loop.schedule(this::tick, tickNanos);
+        }
+    }
+
+    /** The connection has ended. */
+    void reset() {
+        if (cancelTimer != null) {
+            cancelTimer.run();
+            cancelTimer = null;
+        }
+        unansweredPings = 0;
+        bytesSincePing = 0;
+        silentTicks = 0;
+        trickling = false;
+    }
+
+    private boolean needsPing() {
+        return bytesSincePing > 0 || trickling || link.needed();
+    }
+
+    private void tick() {
+        cancelTimer = null;
+        silentTicks = pinging() && !heard ? silentTicks + 1 : 0;
+        heard = false;
+        if (silentTicks == SILENT_TICKS) {
+            link.fail("its connection was silent for " + SILENT_TICKS * tickNanos / 1_000_000 + " ms");
+        } else if (silentTicks == 0 && link.isOpen() && needsPing()) {
+            ping();
+        }
+        watch();
+    }
+
+    private void ping() {
+        bytesSincePing = 0;
+        unansweredPings++;
+        link.ping();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.hearsay.node.link;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.core.membership.Member;
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/** Dials a member once, only to see whether its machine refuses. On the loop. */
+final class RefusalProbe implements Connection.Listener {
+    private final Runnable onRefused;
+    private @Nullable Connection connection;
+    private Runnable cancelTimer = () -> {};
+
+    RefusalProbe(Runnable onRefused) {
+        this.onRefused = onRefused;
+    }
+
+    void start(Links links, Member member) {
+        connection = links.dial(member.name(), member.address(), this);
+        cancelTimer = links.loop.schedule(this::end, links.handshakeNanos);
+    }
+
+    @Override
+    public void onRefused(String reason) {
+        end();
+        onRefused.run();
+    }
+
+    @Override
+    public void onChunk(ByteBuffer chunk) {
+        end();
+    }
+
+    @Override
+    public void onWritable() {
+        end();
+    }
+
+    @Override
+    public void onClosed(String reason) {
+        end();
+    }
+
+    private void end() {
+        cancelTimer.run();
+        requireNonNull(connection).close();
+    }
+}

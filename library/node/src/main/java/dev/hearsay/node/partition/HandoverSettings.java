@@ -1,0 +1,19 @@
+package dev.hearsay.node.partition;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+
+/**
+ * The application's side of a handover; see {@link dev.hearsay.api.partition.Partitions.Builder}.
+ *
+ * @param handlers of requests to keys, by name
+ */
+record HandoverSettings(
+        String name,
+        BiConsumer<Integer, byte[]> onAcquire,
+        IntFunction<byte[]> onRelease,
+        Map<String, KeyCall.Handler<?, ?>> handlers,
+        Duration leaveTimeout,
+        Duration failoverDelay) {}

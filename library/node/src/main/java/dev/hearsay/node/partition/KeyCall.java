@@ -1,0 +1,87 @@
+package dev.hearsay.node.partition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.KeyHandler;
+import dev.hearsay.api.partition.KeyRequest;
+import dev.hearsay.node.callback.Promises;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** A request to a key, as it travels. docs/wire.md has the format. */
+@SuppressWarnings("ArrayRecordComponent") // Never compared.
+record KeyCall(String key, String name, byte[] payload) {
+    static final String REQUEST = "hearsay.partitions.request/";
+
+    /** The first byte of a reply. The ordinal is on the wire. */
+    enum Outcome {
+        /** The member does not hold the partition, and has run nothing. The name of a better guess may follow. */
+        ELSEWHERE,
+        REPLY,
+        NO_HANDLER,
+        /** The text of the exception follows. */
+        FAILED;
+
+        byte[] reply(String text) {
+            return Texts.tagged(ordinal(), text.getBytes(UTF_8));
+        }
+    }
+
+    static KeyCall decode(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        return new KeyCall(Texts.read(in), Texts.read(in), Texts.rest(in));
+    }
+
+    byte[] encode() {
+        return Texts.encode(List.of(key, name), payload);
+    }
+
+    /** The application's handler of one name. */
+    record Handler<Q, R>(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> code) {
+        /** Runs on the application's executor, and completes with the reply's bytes. Never throws. */
+        CompletableFuture<byte[]> handle(KeyCall call, int partition, Request<?> carrier) {
+            CompletableFuture<R> result = new CompletableFuture<>();
+            try {
+                CompletionStage<R> stage = carrier.isCancelled()
+                        ? CompletableFuture.failedFuture(new IllegalStateException("the request was cancelled"))
+                        : code.handle(new Received<>(
+                                call.key,
+                                partition,
+                                requireNonNull(type.request().decode(call.payload), "the codec returned null"),
+                                carrier));
+                var unused = requireNonNull(stage, "the handler returned no stage")
+                        .whenComplete((value, failure) -> {
+                            if (failure == null) {
+                                result.complete(value);
+                            } else {
+                                result.completeExceptionally(failure);
+                            }
+                        });
+            } catch (Exception | Error e) {
+                result.completeExceptionally(e);
+            }
+            return result.thenApply(value -> Texts.tagged(
+                            Outcome.REPLY.ordinal(),
+                            value == null ? new byte[0] : type.reply().encode(value)))
+                    .exceptionally(failure ->
+                            Outcome.FAILED.reply(Promises.cause(failure).toString()));
+        }
+    }
+
+    private record Received<Q>(String key, int partition, Q payload, Request<?> carrier) implements KeyRequest<Q> {
+        @Override
+        public String from() {
+            return carrier.from();
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return carrier.isCancelled();
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package dev.hearsay.node.partition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.message.HandlerFailedException;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.NoHandlerException;
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.RequestException;
+import dev.hearsay.api.message.RequestTimeoutException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.Partitions;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to the holders of keys. A request goes to the owner, and from there to the member that the owner names.
+ * It is repeated only when it is certain that no handler has run. Runs on the loop, except {@link #start}.
+ */
+final class KeyRequests {
+    /** A small state moves within a few round trips. */
+    private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    private static final long LAST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final KeyCall.Outcome[] OUTCOMES = KeyCall.Outcome.values();
+
+    private final Host host;
+    private final String handover;
+    private final Supplier<PartitionMap> map;
+
+    /** The requests that have met a moving partition. They do not count against any member's limits between attempts. */
+    private int waiting;
+
+    private long waitingBytes;
+
+    KeyRequests(Host host, String handover, Supplier<PartitionMap> map) {
+        this.host = host;
+        this.handover = handover;
+        this.map = map;
+    }
+
+    /** See {@link Partitions#request}. Any thread. */
+    <Q, R> CompletableFuture<R> start(String key, RequestType<Q, R> type, Q payload) {
+        byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
+        checkSize("key", key.getBytes(UTF_8).length, Texts.MAX_BYTES);
+        checkSize("payload", bytes.length, Partitions.MAX_STATE_BYTES);
+        Search<R> search = new Search<>(map.get().partition(key), type, new KeyCall(key, type.name(), bytes).encode());
+        host.loop().execute(search::askOwner);
+        return search.result;
+    }
+
+    private static void checkSize(String what, int bytes, int most) {
+        if (bytes > most) {
+            throw new IllegalArgumentException(what + " has " + bytes + " bytes: must have at most " + most);
+        }
+    }
+
+    private final class Search<R> {
+        final int partition;
+        final RequestType<?, R> type;
+        final byte[] body;
+        final Duration timeout;
+        final long deadline;
+        final CompletableFuture<R> result;
+
+        @Nullable CompletableFuture<byte[]> attempt;
+
+        long retryNanos = FIRST_RETRY_NANOS;
+        boolean counted;
+
+        Search(int partition, RequestType<?, R> type, byte[] body) {
+            this.partition = partition;
+            this.type = type;
+            this.body = body;
+            this.timeout =
+                    Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
+            this.deadline = host.loop().nanoTime() + timeout.toNanos();
+            this.result = host.promises().make(() -> host.loop().execute(this::end));
+        }
+
+        void askOwner() {
+            List<String> owners = map.get().ownersOf(partition);
+            if (owners.isEmpty()) {
+                retry("", "no member takes part");
+            } else {
+                ask(owners.get(0), true);
+            }
+        }
+
+        void ask(String member, boolean owner) {
+            if (result.isDone()) {
+                return;
+            }
+            Duration left = Duration.ofNanos(Math.max(1, deadline - host.loop().nanoTime()));
+            CompletableFuture<byte[]> sent = host.cluster()
+                    .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), body);
+            attempt = sent;
+            var unused = host.onLoop(sent).whenComplete((reply, failure) -> {
+                if (failure == null) {
+                    onReply(member, owner, reply);
+                } else {
+                    onFailure(member, failure);
+                }
+            });
+        }
+
+        void onReply(String member, boolean owner, byte[] reply) {
+            if (reply.length == 0 || Byte.toUnsignedInt(reply[0]) >= OUTCOMES.length) {
+                fail(new RequestException(member, this + " got a reply from '" + member + "' that it cannot read"));
+                return;
+            }
+            byte[] rest = Arrays.copyOfRange(reply, 1, reply.length);
+            switch (OUTCOMES[reply[0]]) {
+                case REPLY -> succeed(rest);
+                case ELSEWHERE -> {
+                    if (owner && rest.length > 0) {
+                        ask(new String(rest, UTF_8), false);
+                    } else {
+                        retry(member, "the partition is moving");
+                    }
+                }
+                case NO_HANDLER ->
+                    fail(new NoHandlerException(
+                            member,
+                            "member '" + member + "' has no handler for '" + type.name()
+                                    + "': give one to Partitions.Builder.onRequest"));
+                case FAILED ->
+                    fail(new HandlerFailedException(
+                            member, this + " failed at '" + member + "': " + new String(rest, UTF_8)));
+            }
+        }
+
+        void onFailure(String member, Throwable failure) {
+            if (Routes.absent(failure)) {
+                retry(member, "'" + member + "' runs no handover '" + handover + "' that takes requests");
+            } else if (failure instanceof MemberUnreachableException unreachable && !unreachable.sent()) {
+                retry(member, String.valueOf(failure.getMessage()));
+            } else if (failure instanceof RequestTimeoutException) {
+                timeOut(member, "'" + member + "' did not answer");
+            } else {
+                fail(failure);
+            }
+        }
+
+        void retry(String member, String reason) {
+            if (result.isDone() || host.loop().stopped()) {
+                return;
+            }
+            long left = deadline - host.loop().nanoTime();
+            if (!counted) {
+                counted = true;
+                waiting++;
+                waitingBytes += body.length;
+                if (waiting > host.messages().maxRequestsInFlight()
+                        || waitingBytes > host.messages().maxBytesInFlight()) {
+                    fail(new OverloadedException(
+                            member,
+                            this + " was not handled: " + reason
+                                    + ", and the waiting requests exceed maxRequestsInFlight or maxBytesInFlight"));
+                    return;
+                }
+            }
+            if (left > retryNanos) {
+                host.loop().schedule(this::askOwner, retryNanos);
+                retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
+            } else {
+                host.loop().schedule(() -> timeOut(member, reason), Math.max(0, left));
+            }
+        }
+
+        void timeOut(String member, String reason) {
+            fail(new RequestTimeoutException(
+                    member, this + " got no answer within " + timeout.toMillis() + " ms: " + reason));
+        }
+
+        void succeed(byte[] bytes) {
+            end();
+            // An application's codec must not run on the loop.
+            host.promises().run(() -> {
+                try {
+                    result.complete(type.reply().decode(bytes));
+                } catch (RuntimeException | Error e) {
+                    result.completeExceptionally(e);
+                }
+            });
+        }
+
+        void fail(Throwable failure) {
+            end();
+            host.promises().fail(result, failure);
+        }
+
+        void end() {
+            if (counted) {
+                counted = false;
+                waiting--;
+                waitingBytes -= body.length;
+            }
+            if (attempt != null) {
+                attempt.cancel(false);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return "request '" + type.name() + "' to partition " + partition;
+        }
+    }
+}

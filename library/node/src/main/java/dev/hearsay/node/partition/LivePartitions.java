@@ -1,0 +1,314 @@
+package dev.hearsay.node.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.PartitionChange;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.api.partition.PartitionSettings;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.service.Catalog;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Keeps one map current on the node's loop, and tells listeners. */
+final class LivePartitions implements Partitions {
+    private static final Logger log = LoggerFactory.getLogger(LivePartitions.class);
+
+    /** The pause between two computations grows with their cost, so that churn cannot occupy the loop. */
+    private static final long PAUSE_NANOS_PER_COPY = 10_000;
+
+    private static final long MIN_PAUSE_NANOS = 10_000_000;
+
+    /** A map is empty for a moment at many starts, until the node has joined or registered its service. */
+    private static final long EMPTY_WARNING_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    private final Host host;
+    private final NodePartitions node;
+    private final String name;
+    private final @Nullable String service;
+    private final List<Watch> watches = new CopyOnWriteArrayList<>();
+    private final Set<String> providers = new TreeSet<>();
+    private final @Nullable Handover handover;
+    private final long leaveNanos;
+    private final KeyRequests requests;
+
+    /** Completes on the loop when a closed map has handed over. */
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    private final CompletableFuture<Void> closedFuture;
+    private volatile PartitionMap map;
+    private volatile boolean closed;
+    private Set<String> warned = new TreeSet<>();
+    private boolean scheduled;
+    private boolean emptyCheckDue;
+    private boolean leaving;
+    private long nextRefresh;
+
+    /** @param service selects the members; null for no such selection */
+    LivePartitions(
+            Host host,
+            NodePartitions node,
+            String name,
+            @Nullable String service,
+            PartitionSettings settings,
+            @Nullable HandoverSettings handover) {
+        this.host = host;
+        this.node = node;
+        this.name = name;
+        this.service = service;
+        this.map = PartitionMap.of(members(), settings);
+        this.nextRefresh = host.loop().nanoTime();
+        this.handover = handover == null ? null : new Handover(host, handover, map, service != null);
+        this.leaveNanos = handover == null ? 0 : Handover.longestLeaveNanos(handover);
+        this.requests = new KeyRequests(host, name, this::map);
+        this.closedFuture = host.loop().promise();
+    }
+
+    /** On the loop. */
+    void onServicesChanged(Set<String> names) {
+        if (service != null && names.contains(Catalog.fold(service))) {
+            onMembersChanged();
+        }
+    }
+
+    String name() {
+        return name;
+    }
+
+    @Nullable Handover handover() {
+        return handover;
+    }
+
+    /** Returns whether this map is open, and has a handover of that name. Any thread. */
+    boolean handsOver(String other) {
+        return handover != null && !closed && name.equals(other);
+    }
+
+    private List<ClusterMember> members() {
+        String closedTag = NodePartitions.closedTag(name);
+        Stream<ClusterMember> members = host.cluster().members().stream()
+                .filter(member -> !member.tags().containsKey(closedTag));
+        if (service == null) {
+            return members.toList();
+        }
+        Set<String> listed = host.cluster().services().allInstances(service).stream()
+                .map(ServiceInstance::member)
+                .collect(Collectors.toCollection(TreeSet::new));
+        // The catalog drops a failed member, and does not list it again while it is damped.
+        providers.removeIf(provider -> host.cluster()
+                .member(provider)
+                .filter(member -> member.status() == ClusterMember.Status.FAILED)
+                .isEmpty());
+        providers.addAll(listed);
+        return members.filter(member -> providers.contains(member.name())).toList();
+    }
+
+    /** On the loop: completes when the node may leave. */
+    CompletableFuture<Void> leave(long atMostNanos) {
+        leaving = true;
+        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(atMostNanos);
+    }
+
+    /** On the loop: completes when this map is open, or has handed over. */
+    CompletableFuture<Void> closing() {
+        return closed ? ended : CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns the longest time for {@link #closing}, in nanoseconds. Any thread. */
+    long closingNanos() {
+        return closed && !ended.isDone() ? leaveNanos : 0;
+    }
+
+    /** On the loop: the others cannot be told that this node hands over. */
+    void abandon() {
+        if (handover != null && handover.ending()) {
+            handover.stop();
+        }
+    }
+
+    /** On the loop: completes when the last callbacks have run, or had their time. */
+    CompletableFuture<Void> onNodeStopped() {
+        detach();
+        return handover == null
+                ? CompletableFuture.<Void>completedFuture(null).thenRun(this::end)
+                : handover.onNodeStopped().thenRun(this::end);
+    }
+
+    private void end() {
+        if (ended.complete(null)) {
+            node.remove(this);
+            host.promises().complete(closedFuture, null);
+        }
+    }
+
+    /** On the loop. */
+    void onMembersChanged() {
+        if (!scheduled) {
+            scheduled = true;
+            host.loop()
+                    .schedule(
+                            this::refresh, Math.max(0, nextRefresh - host.loop().nanoTime()));
+        }
+    }
+
+    private void refresh() {
+        scheduled = false;
+        if (ended.isDone() || host.loop().stopped()) {
+            return;
+        }
+        PartitionMap before = map;
+        PartitionMap after = before.withMembers(members());
+        map = after;
+        long pause = MIN_PAUSE_NANOS;
+        if (!after.equals(before)) {
+            pause = Math.max(
+                    pause,
+                    PAUSE_NANOS_PER_COPY * after.count() * after.settings().replicas());
+            watches.forEach(watch -> watch.queue.offer(after));
+        }
+        nextRefresh = host.loop().nanoTime() + pause;
+        if (!after.members().isEmpty()) {
+            warn(after.warnings());
+        } else if (!emptyCheckDue) {
+            emptyCheckDue = true;
+            host.loop().schedule(this::warnIfEmpty, EMPTY_WARNING_NANOS);
+        }
+        if (handover != null) {
+            handover.follow(after, node.arrival());
+        }
+    }
+
+    private void warnIfEmpty() {
+        emptyCheckDue = false;
+        if (map.members().isEmpty() && !closed) {
+            warn(warnings());
+        }
+    }
+
+    private void warn(List<String> warnings) {
+        List<String> fresh =
+                warnings.stream().filter(warning -> !warned.contains(warning)).toList();
+        if (!fresh.isEmpty() && !leaving) {
+            String more = fresh.size() == 1 ? "" : " (and " + (fresh.size() - 1) + " more in map().warnings())";
+            log.warn("{}: partitions: {}{}", host.name(), fresh.get(0), more);
+        }
+        warned = new TreeSet<>(warnings);
+    }
+
+    @Override
+    public PartitionMap map() {
+        return map;
+    }
+
+    @Override
+    public boolean isMine(String key) {
+        PartitionMap current = map;
+        return current.owns(host.name(), current.partition(key));
+    }
+
+    @Override
+    public List<Integer> mine() {
+        return map.ownedBy(host.name());
+    }
+
+    @Override
+    public Cluster.Subscription listen(Consumer<? super PartitionChange> listener) {
+        Watch watch = new Watch(requireNonNull(listener, "listener is null"));
+        watches.add(watch);
+        // The map may have changed before the watch was in the list.
+        host.loop().execute(() -> watch.queue.offer(map));
+        return watch.queue;
+    }
+
+    @Override
+    public List<String> warnings() {
+        PartitionMap current = map;
+        List<String> all = new ArrayList<>(current.warnings());
+        if (service != null && current.members().isEmpty()) {
+            all.set(0, all.get(0) + ". It must also have an instance of the service '" + service + "'");
+        }
+        if (handover != null) {
+            all.addAll(handover.warnings());
+        }
+        return List.copyOf(all);
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> request(String key, RequestType<Q, R> type, Q payload) {
+        requireNonNull(key, "key is null");
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
+        return closed
+                ? CompletableFuture.failedFuture(new IllegalStateException("partitions '" + name + "' are closed"))
+                : requests.start(key, type, payload);
+    }
+
+    @Override
+    public CompletableFuture<Void> closed() {
+        return closedFuture;
+    }
+
+    @Override
+    public synchronized void close() {
+        if (!closed) {
+            detach();
+            host.loop().execute(this::handOverAndEnd);
+        }
+    }
+
+    private void handOverAndEnd() {
+        leaving = true;
+        if (handover == null) {
+            end();
+        } else if (!host.loop().stopped()) {
+            node.onClosing(name, handover);
+            var unused = handover.close().thenRun(this::end);
+        }
+    }
+
+    private void detach() {
+        closed = true;
+        watches.forEach(watch -> watch.queue.close());
+    }
+
+    /** Only the latest map waits for a busy listener. */
+    private final class Watch {
+        private final ListenerQueue<PartitionMap> queue;
+        private PartitionMap told = map;
+
+        Watch(Consumer<? super PartitionChange> listener) {
+            this.queue = new ListenerQueue<>(
+                    next -> tell(listener, next),
+                    next -> 1,
+                    1,
+                    host.callbacks(),
+                    new AtomicLong(),
+                    () -> watches.remove(this));
+        }
+
+        private void tell(Consumer<? super PartitionChange> listener, PartitionMap next) {
+            PartitionMap before = told;
+            if (before.version() != next.version()) {
+                told = next;
+                listener.accept(new PartitionChange(before, next));
+            }
+        }
+    }
+}

@@ -1,0 +1,241 @@
+package dev.hearsay.node.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.node.request.Requests;
+import dev.hearsay.wire.Tags;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** All partition maps of one node. Runs on the loop, unless stated otherwise. */
+public final class NodePartitions implements Partitions.Lifecycle {
+    private static final Logger log = LoggerFactory.getLogger(NodePartitions.class);
+    private static final String CLOSED_TAG = "hearsay-closed/";
+
+    private final Host host;
+    private final Arrival arrival;
+
+    /** The maps that follow the members. A closed one stays until it has handed over. */
+    private final List<LivePartitions> open = new CopyOnWriteArrayList<>();
+
+    /** The latest handover of each name. It goes on answering after its end, so that a successor leaves no gap. */
+    private final Map<String, Handover> handovers = new HashMap<>();
+
+    /** The names that have request handlers. Guarded by itself. */
+    private final Set<String> registered = new TreeSet<>();
+
+    private final Set<String> closedNames = new TreeSet<>();
+    private boolean withdrawn;
+    private @Nullable Map<String, String> refusedTags;
+    private volatile CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
+
+    /**
+     * Starts nothing; any thread.
+     *
+     * @param joining whether the node still waits for its first answers from seeds
+     */
+    public NodePartitions(Host host, BooleanSupplier joining) {
+        this.host = host;
+        this.arrival = new Arrival(host, joining, this::onMembersChanged);
+    }
+
+    /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
+    public static void assist(Cluster cluster, Requests requests, BooleanSupplier joining) {
+        requests.register(Routes.RELAY, request -> Routes.relay(cluster, request.payload()));
+        requests.register(
+                Arrival.STATUS,
+                request -> CompletableFuture.completedFuture(Arrival.status(cluster, joining.getAsBoolean())));
+    }
+
+    /** Returns the tag that takes a member out of the maps with this name. */
+    static String closedTag(String name) {
+        return CLOSED_TAG + name;
+    }
+
+    /** Returns a builder for one more map; any thread. */
+    public Partitions.Builder builder() {
+        return new PartitionsBuilder(host, this);
+    }
+
+    /** Any thread. Throws {@link IllegalStateException} if the handover's name is in use. */
+    void add(LivePartitions partitions) {
+        Handover handover = partitions.handover();
+        String name = partitions.name();
+        synchronized (registered) {
+            if (handover != null && open.stream().anyMatch(other -> other.handsOver(name))) {
+                throw new IllegalStateException("partitions named '" + name
+                        + "' hand over on this node already: each map must have its own name(...)");
+            }
+            open.add(partitions);
+            if (handover != null) {
+                host.loop().execute(() -> install(name, handover));
+                if (registered.add(name)) {
+                    register(name);
+                }
+            }
+        }
+        host.loop().execute(partitions::onMembersChanged);
+    }
+
+    private void install(String name, Handover handover) {
+        Handover earlier = handovers.put(name, handover);
+        if (earlier != null) {
+            handover.succeed(earlier);
+        }
+        if (closedNames.remove(name)) {
+            updateTags();
+        }
+    }
+
+    private void register(String name) {
+        handle(Routes.INVENTORY, name, (handover, request) -> {
+            Inventory asked = Inventory.CODEC.decode(request.payload());
+            String from = asked.sender().isEmpty() ? request.from() : asked.sender();
+            return CompletableFuture.completedFuture(Inventory.CODEC.encode(handover.onInventory(from, asked)));
+        });
+        handle(Routes.TAKE, name, (handover, request) -> handover.onTake(Inventory.CODEC.decode(request.payload())));
+        handle(KeyCall.REQUEST, name, Handover::onRequest);
+    }
+
+    private void handle(
+            String prefix, String name, BiFunction<Handover, Request<byte[]>, CompletableFuture<byte[]>> handler) {
+        host.cluster()
+                .onRequestAsync(
+                        RequestType.of(prefix + name),
+                        request -> CompletableFuture.completedFuture(name)
+                                .thenComposeAsync(
+                                        key -> handler.apply(requireNonNull(handovers.get(key)), request),
+                                        host.loop()::execute));
+    }
+
+    Arrival.Stage arrival() {
+        return arrival.stage();
+    }
+
+    /** A map has begun to hand over, because the application closed it. */
+    void onClosing(String name, Handover handover) {
+        if (handover.equals(handovers.get(name))) {
+            closedNames.add(name);
+            // Later, because a successor with the same name may be next in the loop's queue.
+            host.loop().execute(this::updateTags);
+        }
+    }
+
+    void remove(LivePartitions partitions) {
+        open.remove(partitions);
+    }
+
+    /** The node has published other members. */
+    public void onMembersChanged() {
+        open.forEach(LivePartitions::onMembersChanged);
+        if (withdrawn || !closedNames.isEmpty()) {
+            // The application may have replaced the tags.
+            host.loop().execute(this::updateTags);
+        }
+    }
+
+    /** The catalog has other instances of these services. The names are in lower case. */
+    public void onServicesChanged(Set<String> names) {
+        open.forEach(partitions -> partitions.onServicesChanged(names));
+    }
+
+    @Override
+    public Cluster.Subscription hold() {
+        return arrival.hold();
+    }
+
+    /** Returns whether the application has said that it is still starting; any thread. */
+    public boolean held() {
+        return arrival.held();
+    }
+
+    @Override
+    public CompletableFuture<Void> handOver() {
+        CompletableFuture<Void> result = host.promises().make(() -> {});
+        host.loop().execute(() -> {
+            if (!host.loop().stopped()) {
+                withdrawn |= !handovers.isEmpty();
+                leave(Long.MAX_VALUE, () -> host.promises().complete(result, null));
+            }
+        });
+        return result;
+    }
+
+    /** Hands all partitions over within the time, and then runs the goodbye. */
+    public void leave(long atMostNanos, Runnable goodbye) {
+        handedOver = all(partitions -> partitions.leave(atMostNanos));
+        withdrawn |= !handedOver.isDone();
+        updateTags();
+        var unused = handedOver.thenRun(goodbye);
+    }
+
+    /** Runs the action when the maps that the application has closed are handed over. */
+    public void afterClosedMaps(Runnable action) {
+        var unused = all(LivePartitions::closing).thenRun(action);
+    }
+
+    /** Returns how long {@link #afterClosedMaps} may wait, in nanoseconds; any thread. */
+    public long closingNanos() {
+        return open.stream().mapToLong(LivePartitions::closingNanos).max().orElse(0);
+    }
+
+    /** Returns whether partitions are on their way to others, which takes requests; any thread. */
+    public boolean handingOver() {
+        return !handedOver.isDone() || closingNanos() > 0;
+    }
+
+    private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {
+        return CompletableFuture.allOf(open.stream().map(step).toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Takes this node out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
+    private void updateTags() {
+        ClusterMember self = host.cluster().self();
+        Map<String, String> tags = new TreeMap<>(self.tags());
+        tags.keySet().removeIf(tag -> tag.startsWith(CLOSED_TAG));
+        if (withdrawn) {
+            tags.put(Partitions.LEAVING_TAG, "1");
+        } else {
+            closedNames.forEach(name -> tags.put(closedTag(name), "1"));
+        }
+        boolean gone =
+                host.loop().stopped() || self.restarting() || !self.status().live();
+        if (gone || tags.equals(self.tags()) || tags.equals(refusedTags)) {
+            return;
+        }
+        try {
+            Bytes meta = Tags.encode(tags, self.capabilities());
+            host.loop().turn((node, now, out) -> node.updateMeta(meta, now, out));
+        } catch (IllegalArgumentException e) {
+            refusedTags = tags;
+            log.warn(
+                    "{}: ends its partitions without handing them over, because the tag that says so does not fit: {}",
+                    host.name(),
+                    e.getMessage());
+            open.forEach(LivePartitions::abandon);
+        }
+    }
+
+    /** The node has stopped. Closes all maps, and completes when their last callbacks have run or had their time. */
+    public CompletableFuture<Void> stop() {
+        return all(LivePartitions::onNodeStopped);
+    }
+}

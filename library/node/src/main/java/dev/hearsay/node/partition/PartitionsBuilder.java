@@ -1,0 +1,173 @@
+package dev.hearsay.node.partition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.KeyHandler;
+import dev.hearsay.api.partition.KeyHash;
+import dev.hearsay.api.partition.PartitionSettings;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.Callbacks;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Collects and checks the settings of one map. */
+final class PartitionsBuilder implements Partitions.Builder {
+    private static final int MAX_NAME_BYTES = 128;
+    private static final Duration MAX_TIME = Duration.ofDays(1);
+
+    private final NodePartitions node;
+    private final Map<String, KeyCall.Handler<?, ?>> handlers = new TreeMap<>();
+    private Host host;
+    private String name = "default";
+    private Duration leaveTimeout = Duration.ofSeconds(20);
+    private Duration failoverDelay = Duration.ofSeconds(15);
+    private @Nullable String service;
+    private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};
+    private IntFunction<byte[]> onRelease = partition -> Holdings.NO_STATE;
+    private boolean handsOver;
+    private PartitionSettings settings = PartitionSettings.DEFAULT;
+
+    PartitionsBuilder(Host host, NodePartitions node) {
+        this.host = host;
+        this.node = node;
+    }
+
+    @Override
+    public Partitions.Builder among(String tag, String expression) {
+        settings = settings.withAmong(tag, expression);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder amongService(String name) {
+        if (requireNonNull(name, "name is null").isBlank()) {
+            throw new IllegalArgumentException(
+                    "the name in amongService is empty: must name a service, such as orders");
+        }
+        service = name;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder count(int count) {
+        settings = settings.withCount(count);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder replicas(int replicas) {
+        settings = settings.withReplicas(replicas);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder load(double load) {
+        settings = settings.withLoad(load);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder zoneTag(String tag) {
+        settings = settings.withZoneTag(tag);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder weightTag(String tag) {
+        settings = settings.withWeightTag(tag);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder keyHash(KeyHash keyHash) {
+        settings = settings.withKeyHash(keyHash);
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder onAcquire(BiConsumer<Integer, byte[]> action) {
+        onAcquire = requireNonNull(action, "action is null");
+        handsOver = true;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder onRelease(IntFunction<byte[]> action) {
+        onRelease = requireNonNull(action, "action is null");
+        handsOver = true;
+        return this;
+    }
+
+    @Override
+    public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
+        requireNonNull(type, "type is null");
+        requireNonNull(handler, "handler is null");
+        if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, handler)) != null) {
+            throw new IllegalArgumentException("'" + type.name() + "' already has a handler: each name must have one");
+        }
+        handsOver = true;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder name(String name) {
+        int bytes = requireNonNull(name, "name is null").getBytes(UTF_8).length;
+        if (bytes == 0 || bytes > MAX_NAME_BYTES) {
+            throw new IllegalArgumentException("name has " + bytes + " bytes: must have 1 to " + MAX_NAME_BYTES);
+        }
+        this.name = name;
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder leaveTimeout(Duration timeout) {
+        leaveTimeout = checkTime("leaveTimeout", requireNonNull(timeout, "timeout is null"));
+        return this;
+    }
+
+    @Override
+    public Partitions.Builder failoverDelay(Duration delay) {
+        failoverDelay = checkTime("failoverDelay", requireNonNull(delay, "delay is null"));
+        return this;
+    }
+
+    private static Duration checkTime(String what, Duration time) {
+        if (time.isNegative() || time.compareTo(MAX_TIME) > 0) {
+            throw new IllegalArgumentException(what + " is " + time + ": must be zero to a day");
+        }
+        return time;
+    }
+
+    @Override
+    public Partitions.Lifecycle lifecycle() {
+        return node;
+    }
+
+    @Override
+    public Partitions.Builder executor(Executor executor) {
+        Callbacks callbacks = host.callbacks().withExecutor(requireNonNull(executor, "executor is null"));
+        host = host.withCallbacks(callbacks);
+        return this;
+    }
+
+    @Override
+    public Partitions build() {
+        if (host.cluster().closed().isDone()) {
+            throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
+        }
+        HandoverSettings handover = handsOver
+                ? new HandoverSettings(name, onAcquire, onRelease, new TreeMap<>(handlers), leaveTimeout, failoverDelay)
+                : null;
+        LivePartitions partitions = new LivePartitions(host, node, name, service, settings, handover);
+        node.add(partitions);
+        return partitions;
+    }
+}

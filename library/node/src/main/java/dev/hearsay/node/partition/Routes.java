@@ -1,0 +1,134 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.NoHandlerException;
+import dev.hearsay.api.message.RequestTimeoutException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.message.UnsupportedMemberException;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.wire.Capability;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Brings a handover's requests to a member: directly, or through a third member if the two cannot reach each other.
+ * Membership's indirect probes keep both alive then, so no verdict would end the wait. Runs on the loop, and completes
+ * there.
+ */
+final class Routes {
+    static final String INVENTORY = "hearsay.partitions.inventory/";
+    static final String TAKE = "hearsay.partitions.take/";
+    static final RequestType<byte[], byte[]> RELAY = RequestType.of("hearsay.partitions.relay");
+
+    /** A state may take any time. A link that hears nothing fails its requests by itself. */
+    private static final Duration UNLIMITED = Duration.ofDays(1);
+
+    /** As many as help with a probe. The next attempt asks others. */
+    private static final int MAX_RELAYS = 3;
+
+    /** A guess: a failed direct attempt costs seconds, and a detour little. */
+    private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final Host host;
+    private final Map<String, Detour> detours = new HashMap<>();
+    private int nextRelay;
+
+    private record Detour(String relay, long since) {}
+
+    Routes(Host host) {
+        this.host = host;
+    }
+
+    /** Forwards another member's request. An empty reply says that the target has no handler. Any thread. */
+    static CompletableFuture<byte[]> relay(Cluster cluster, byte[] payload) {
+        ByteBuffer in = ByteBuffer.wrap(payload);
+        String target = Texts.read(in);
+        String name = Texts.read(in);
+        if (!name.startsWith(INVENTORY) && !name.startsWith(TAKE)) {
+            throw new IllegalArgumentException("only the requests of a handover are forwarded");
+        }
+        return cluster.request(target, timed(RequestType.of(name), name), Texts.rest(in))
+                .handle((reply, failure) -> {
+                    if (failure != null && !absent(failure)) {
+                        throw new CompletionException(failure);
+                    }
+                    return failure == null ? Texts.tagged(1, reply) : new byte[0];
+                });
+    }
+
+    /** Returns whether a request failed because the member runs no such handover. */
+    static boolean absent(Throwable failure) {
+        Throwable cause = Promises.cause(failure);
+        return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
+    }
+
+    CompletableFuture<byte[]> request(String member, String name, byte[] payload) {
+        detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
+        Detour known = detours.get(member);
+        CompletableFuture<byte[]> first = known == null
+                ? host.onLoop(host.cluster().request(member, timed(RequestType.of(name), name), payload))
+                : through(known.relay(), member, name, payload);
+        return first.exceptionallyCompose(failure -> {
+            Throwable cause = Promises.cause(failure);
+            if (known != null && !absent(cause)) {
+                detours.remove(member, known);
+            }
+            return cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException
+                    ? detour(member, name, payload, cause, 0)
+                    : CompletableFuture.failedFuture(cause);
+        });
+    }
+
+    private CompletableFuture<byte[]> detour(String member, String name, byte[] payload, Throwable direct, int tried) {
+        List<String> relays = host.cluster().members().stream()
+                .filter(each -> each.status() == ClusterMember.Status.ALIVE
+                        && each.capabilities().contains(Capability.LINKS))
+                .map(ClusterMember::name)
+                .filter(each -> !each.equals(member) && !each.equals(host.name()))
+                .toList();
+        if (tried >= Math.min(MAX_RELAYS, relays.size()) || !host.running(member)) {
+            return CompletableFuture.failedFuture(direct);
+        }
+        String relay = relays.get(Math.floorMod(nextRelay++, relays.size()));
+        return through(relay, member, name, payload)
+                .whenComplete((reply, failure) -> {
+                    if (failure == null || absent(failure)) {
+                        detours.put(member, new Detour(relay, host.loop().nanoTime()));
+                    }
+                })
+                .exceptionallyCompose(failure -> absent(failure)
+                        ? CompletableFuture.failedFuture(failure)
+                        : detour(member, name, payload, direct, tried + 1));
+    }
+
+    private CompletableFuture<byte[]> through(String relay, String member, String name, byte[] payload) {
+        byte[] wrapped = Texts.encode(List.of(member, name), payload);
+        return host.onLoop(host.cluster().request(relay, timed(RELAY, name), wrapped))
+                .handle((reply, failure) -> {
+                    if (failure != null) {
+                        // A relay of an earlier release has no handler. That says nothing about the target.
+                        throw new MemberUnreachableException(
+                                member,
+                                "cannot reach '" + member + "' through '" + relay + "': " + failure.getMessage());
+                    }
+                    if (reply.length == 0) {
+                        throw new NoHandlerException(
+                                member, "member '" + member + "' has no handler for '" + name + "'");
+                    }
+                    return Arrays.copyOfRange(reply, 1, reply.length);
+                });
+    }
+
+    private static RequestType<byte[], byte[]> timed(RequestType<byte[], byte[]> type, String name) {
+        return name.startsWith(TAKE) ? type.withTimeout(UNLIMITED) : type;
+    }
+}

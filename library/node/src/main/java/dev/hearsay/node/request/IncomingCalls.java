@@ -1,0 +1,255 @@
+package dev.hearsay.node.request;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.BatchingExecutor;
+import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.Link;
+import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.link.Links;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/** Runs handlers on the application's executor, and sends their replies. On the loop, except {@link #register}. */
+final class IncomingCalls {
+    private final Links links;
+    private final Callbacks callbacks;
+    private final InFlight inFlight;
+    private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
+    private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
+
+    private final Map<Sequence, SerialQueue> sequences = new HashMap<>();
+
+    private record Key(Link link, long id) {}
+
+    private record Sequence(String from, String name) {}
+
+    private record Handler<Q, R>(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code) {}
+
+    IncomingCalls(Links links, Callbacks callbacks) {
+        this.links = links;
+        this.callbacks = callbacks;
+        this.inFlight = new InFlight(links.config);
+    }
+
+    <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code) {
+        if (handlers.putIfAbsent(type.name(), new Handler<>(type, code)) != null) {
+            throw new IllegalStateException(
+                    "'" + type.name() + "' already has a handler: close its subscription first");
+        }
+        AtomicBoolean closed = new AtomicBoolean();
+        return () -> {
+            if (!closed.getAndSet(true)) {
+                handlers.remove(type.name());
+            }
+        };
+    }
+
+    void onCall(Link link, CallHead head, byte[] body) {
+        links.counters.add(LinkCount.REQUESTS_IN, 1);
+        Key key = new Key(link, head.id());
+        Handler<?, ?> handler = handlers.get(head.text());
+        if (handler == null) {
+            refuse(key, CallHead.Type.NO_HANDLER, "");
+            return;
+        }
+        String bound = inFlight.acquire(link.member(), body.length);
+        if (bound != null) {
+            refuse(key, CallHead.Type.OVERLOADED, bound);
+            return;
+        }
+        Sequence sequence = head.type() == CallHead.Type.MESSAGE ? new Sequence(link.member(), head.text()) : null;
+        Call<?, ?> call = new Call<>(key, handler, body, sequence);
+        if (unanswered.put(key, call) == null) {
+            link.owe(1);
+        }
+        if (sequence != null) {
+            sequences.computeIfAbsent(sequence, this::newQueue).add(call);
+            return;
+        }
+        try {
+            if (callbacks.executor() instanceof BatchingExecutor batching) {
+                batching.executeForReply(call::run);
+            } else {
+                callbacks.executor().execute(call::run);
+            }
+        } catch (RejectedExecutionException e) {
+            call.onRejected();
+        }
+    }
+
+    private SerialQueue newQueue(Sequence sequence) {
+        return new SerialQueue(links.loop, callbacks.executor(), () -> sequences.remove(sequence));
+    }
+
+    void onDropped(Link link, long id, String bound) {
+        links.counters.add(LinkCount.REQUESTS_IN, 1);
+        refuse(new Key(link, id), CallHead.Type.OVERLOADED, bound);
+    }
+
+    void onCancel(Link link, long id) {
+        Call<?, ?> call = unanswered.get(new Key(link, id));
+        if (call != null && call.takeTurnToAnswer()) {
+            call.cancelled = true;
+        }
+    }
+
+    void onDown(Link link) {
+        unanswered.forEach((key, call) -> {
+            if (key.link() == link) {
+                call.cancelled = true;
+            }
+        });
+    }
+
+    void stop() {
+        unanswered.values().forEach(call -> call.cancelled = true);
+    }
+
+    private void refuse(Key key, CallHead.Type type, String reason) {
+        links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
+        if (!key.link().send(new CallHead(type, key.id(), reason).frame(Frame.EMPTY))) {
+            key.link().fail("it does not read its replies");
+        }
+    }
+
+    private final class Call<Q, R> implements Request<Q>, SerialQueue.Task {
+        private final Key key;
+        private final Handler<Q, R> handler;
+        private final byte[] body;
+        private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+        /** Null for a request. */
+        private final @Nullable Sequence sequence;
+
+        private @Nullable Q payload;
+        private boolean released;
+        private volatile boolean cancelled;
+
+        Call(Key key, Handler<Q, R> handler, byte[] body, @Nullable Sequence sequence) {
+            this.key = key;
+            this.handler = handler;
+            this.body = body;
+            this.sequence = sequence;
+        }
+
+        @Override
+        public String from() {
+            return key.link().member();
+        }
+
+        @Override
+        public Q payload() {
+            return requireNonNull(payload, "the codec returned null");
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return cancelled;
+        }
+
+        @Override
+        public CompletableFuture<?> start() {
+            // The sender stops counting a message here, and must not be refused for using its whole window.
+            release();
+            links.loop.execute(() -> reply(Frame.EMPTY));
+            run();
+            return finished;
+        }
+
+        @Override
+        public void onRejected() {
+            finish(() -> fail(CallHead.Type.OVERLOADED, "the executor rejected it"));
+        }
+
+        private void run() {
+            try {
+                CompletionStage<R> stage = null;
+                if (!cancelled) {
+                    payload = handler.type().request().decode(body);
+                    stage = handler.code().handle(this);
+                }
+                if (stage == null) {
+                    onResult(null, null);
+                } else {
+                    var unused = stage.whenComplete(this::onResult);
+                }
+            } catch (Exception | Error e) {
+                onFailure(e);
+            }
+        }
+
+        private void onResult(@Nullable R value, @Nullable Throwable failure) {
+            if (failure != null) {
+                onFailure(failure);
+                return;
+            }
+            try {
+                byte[] bytes = value == null || sequence != null
+                        ? Frame.EMPTY
+                        : Requests.encode("reply", handler.type().reply(), value);
+                finish(() -> reply(bytes));
+            } catch (RuntimeException | Error e) {
+                onFailure(e);
+            }
+        }
+
+        private void onFailure(Throwable failure) {
+            Throwable cause = Promises.cause(failure);
+            String reason = cause.toString();
+            finish(() -> fail(CallHead.Type.HANDLER_FAILED, reason));
+            if (sequence != null) {
+                // The sender of a message does not hear of it.
+                links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
+                callbacks.failures().failed("message '" + sequence.name() + "' from '" + from() + "'", cause);
+            }
+        }
+
+        /** Any thread. */
+        private void finish(Runnable answer) {
+            release();
+            links.loop.execute(answer);
+            finished.complete(null);
+        }
+
+        private void release() {
+            if (!released) {
+                released = true;
+                inFlight.release(from(), body.length);
+            }
+        }
+
+        private void reply(byte[] bytes) {
+            if (takeTurnToAnswer() && !key.link().send(new CallHead(CallHead.Type.REPLY, key.id(), "").frame(bytes))) {
+                refuse(key, CallHead.Type.REPLY_DROPPED, Requests.QUEUE_FULL);
+            }
+        }
+
+        private void fail(CallHead.Type type, String reason) {
+            if (takeTurnToAnswer()) {
+                refuse(key, type, reason);
+            }
+        }
+
+        private boolean takeTurnToAnswer() {
+            if (!unanswered.remove(key, this)) {
+                return false;
+            }
+            key.link().owe(-1);
+            return !cancelled;
+        }
+    }
+}

@@ -1,0 +1,232 @@
+package dev.hearsay.node.request;
+
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.HandlerFailedException;
+import dev.hearsay.api.message.NoHandlerException;
+import dev.hearsay.api.message.OverloadedException;
+import dev.hearsay.api.message.RequestException;
+import dev.hearsay.api.message.RequestTimeoutException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.Link;
+import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/** The requests and messages that this node has sent, until they are answered. On the loop, except {@link #start}. */
+final class OutgoingCalls {
+    private final Links links;
+    private final NodeLoop loop;
+    private final Promises promises;
+    private final Links.Receiver receiver;
+    private final InFlight inFlight;
+    private final Map<Long, Call<?>> calls = new LinkedHashMap<>();
+
+    /** One timer serves all calls, because nearly all end before their deadline. */
+    private final TreeSet<Call<?>> deadlines =
+            new TreeSet<>((a, b) -> Long.signum(a.deadline == b.deadline ? a.id - b.id : a.deadline - b.deadline));
+
+    private final AtomicLong lastId = new AtomicLong();
+    private @Nullable Runnable cancelTimer;
+    private long timerDue;
+
+    OutgoingCalls(Links links, Promises promises, Links.Receiver receiver) {
+        this.links = links;
+        this.loop = links.loop;
+        this.promises = promises;
+        this.receiver = receiver;
+        this.inFlight = new InFlight(links.config);
+    }
+
+    /** Sends a request, or a message if there is no codec for a reply. Any thread. */
+    <R> CompletableFuture<R> start(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> reply) {
+        Call<R> call = new Call<>(member, type, body, reply);
+        links.counters.add(LinkCount.REQUESTS_OUT, 1);
+        String bound = inFlight.acquire(member, body.length);
+        if (bound != null) {
+            call.fail(new OverloadedException(member, call + " was not sent: " + bound));
+        } else {
+            call.counted.set(true);
+            loop.execute(call::send);
+        }
+        return call.result;
+    }
+
+    void onAnswer(Link link, CallHead head, byte[] body) {
+        Call<?> call = calls.get(head.id());
+        if (call == null || call.link != link) {
+            return;
+        }
+        call.end();
+        String member = call.member;
+        switch (head.type()) {
+            case REPLY -> call.succeed(body);
+            case NO_HANDLER ->
+                call.fail(new NoHandlerException(
+                        member, "member '" + member + "' has no handler for '" + call.name + "'"));
+            case HANDLER_FAILED ->
+                call.fail(new HandlerFailedException(member, call + " failed there: " + head.text()));
+            case OVERLOADED -> call.fail(new OverloadedException(member, call + " was refused there: " + head.text()));
+            default ->
+                call.fail(
+                        new RequestException(member, call + " was handled, but its reply was dropped: " + head.text()));
+        }
+    }
+
+    void onDown(Link link, String reason) {
+        for (Call<?> call :
+                calls.values().stream().filter(each -> each.link == link).toList()) {
+            call.end();
+            call.fail(Links.unreachable(call.member, reason, call.frame.begun()));
+        }
+    }
+
+    void stop() {
+        if (cancelTimer != null) {
+            cancelTimer.run();
+        }
+        List.copyOf(calls.values()).forEach(Call::end);
+    }
+
+    private void wakeAt(long deadline) {
+        if (cancelTimer != null) {
+            if (deadline - timerDue >= 0) {
+                return;
+            }
+            cancelTimer.run();
+        }
+        timerDue = deadline;
+        cancelTimer = loop.schedule(this::expire, deadline - loop.nanoTime());
+    }
+
+    private void expire() {
+        cancelTimer = null;
+        long now = loop.nanoTime();
+        while (!deadlines.isEmpty() && deadlines.first().deadline - now <= 0) {
+            Call<?> call = deadlines.first();
+            call.abandon();
+            call.fail(new RequestTimeoutException(
+                    call.member, call + " got no answer within " + call.timeout.toMillis() + " ms"));
+        }
+        if (!deadlines.isEmpty()) {
+            wakeAt(deadlines.first().deadline);
+        }
+    }
+
+    private final class Call<R> {
+        final long id = lastId.incrementAndGet();
+        final String member;
+        final String name;
+        final Duration timeout;
+        final long deadline;
+        final Frame frame;
+        final AtomicBoolean counted = new AtomicBoolean();
+        final @Nullable Codec<R> codec;
+        final CompletableFuture<R> result;
+
+        /** Set while an answer is due. */
+        @Nullable Link link;
+
+        Call(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> codec) {
+            this.member = member;
+            this.name = type.name();
+            this.timeout = type.timeout() == null ? links.config.timeout() : type.timeout();
+            this.deadline = loop.nanoTime() + timeout.toNanos();
+            this.frame =
+                    new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name).frame(body);
+            this.codec = codec;
+            this.result = promises.make(() -> {
+                release();
+                loop.execute(this::abandon);
+            });
+        }
+
+        void send() {
+            if (result.isDone() || loop.stopped()) {
+                end();
+                return;
+            }
+            try {
+                links.listen(receiver);
+                Link open = links.to(member);
+                if (!open.send(frame)) {
+                    throw new OverloadedException(member, this + " was not sent: " + Requests.QUEUE_FULL);
+                }
+                link = open;
+                open.hold();
+                calls.put(id, this);
+                deadlines.add(this);
+                wakeAt(deadline);
+            } catch (RequestException e) {
+                end();
+                fail(e);
+            }
+        }
+
+        void abandon() {
+            if (link != null) {
+                if (!link.withdraw(frame)) {
+                    // In the request's kind, so that it cannot overtake the request.
+                    link.send(
+                            new Frame(frame.kind(), new CallHead(CallHead.Type.CANCEL, id, "").encode(), Frame.EMPTY));
+                }
+                end();
+            }
+        }
+
+        /** Any thread: a caller that cancels may send again at once. */
+        void release() {
+            if (counted.getAndSet(false)) {
+                inFlight.release(member, frame.body().length);
+            }
+        }
+
+        void end() {
+            release();
+            if (link != null) {
+                link.release();
+                link = null;
+                calls.remove(id);
+                deadlines.remove(this);
+            }
+        }
+
+        void succeed(byte[] body) {
+            Codec<R> decoder = codec;
+            if (decoder == null) {
+                promises.complete(result, null);
+            } else if (decoder == RequestType.RAW) {
+                promises.complete(result, decoder.decode(body));
+            } else {
+                // An application's codec must not run on the loop.
+                promises.run(() -> {
+                    try {
+                        result.complete(decoder.decode(body));
+                    } catch (RuntimeException | Error e) {
+                        fail(e);
+                    }
+                });
+            }
+        }
+
+        void fail(Throwable failure) {
+            links.counters.add(LinkCount.REQUESTS_OUT_FAILED, 1);
+            promises.fail(result, failure);
+        }
+
+        @Override
+        public String toString() {
+            return (codec == null ? "message '" : "request '") + name + "' to '" + member + "'";
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.hearsay.node.request;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.Link;
+import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.link.Links;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
+public final class Requests implements Links.Receiver {
+    static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
+
+    private final Links links;
+    private final OutgoingCalls outgoing;
+    private final IncomingCalls incoming;
+
+    /** Starts nothing. Any thread. */
+    public Requests(Links links, Promises promises, Callbacks callbacks) {
+        this.links = links;
+        this.outgoing = new OutgoingCalls(links, promises, this);
+        this.incoming = new IncomingCalls(links, callbacks);
+    }
+
+    /** See {@link Cluster#request}. Any thread. */
+    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+        return outgoing.start(member, type, encode("payload", type.request(), payload), type.reply());
+    }
+
+    /** See {@link Cluster#send}. Any thread. */
+    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
+        return outgoing.start(member, type, encode("payload", type.request(), payload), null);
+    }
+
+    /** See {@link Cluster#onRequestAsync}. Any thread. */
+    public <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        return incoming.register(type, handler);
+    }
+
+    /** The node has stopped. */
+    public void stop() {
+        outgoing.stop();
+        incoming.stop();
+    }
+
+    @Override
+    public void onFrame(Link link, Frame frame) {
+        CallHead head = CallHead.decode(frame.head());
+        if (head == null) {
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
+            return;
+        }
+        switch (head.type()) {
+            case REQUEST, MESSAGE -> incoming.onCall(link, head, frame.body());
+            case CANCEL -> incoming.onCancel(link, head.id());
+            default -> outgoing.onAnswer(link, head, frame.body());
+        }
+    }
+
+    @Override
+    public void onDropped(Link link, byte[] bytes) {
+        CallHead head = CallHead.decode(bytes);
+        String bound = "maxBufferedBytes is " + links.config.maxBufferedBytes();
+        if (head != null && head.type() == CallHead.Type.REPLY) {
+            outgoing.onAnswer(link, new CallHead(CallHead.Type.REPLY_DROPPED, head.id(), bound), Frame.EMPTY);
+        } else if (head != null) {
+            incoming.onDropped(link, head.id(), bound);
+        }
+    }
+
+    @Override
+    public void onDown(Link link, String reason) {
+        outgoing.onDown(link, reason);
+        incoming.onDown(link);
+    }
+
+    static <V> byte[] encode(String what, Codec<V> codec, V value) {
+        byte[] bytes = requireNonNull(codec.encode(value), "the codec returned null");
+        if (bytes.length > Request.MAX_BYTES) {
+            throw new IllegalArgumentException(
+                    what + " has " + bytes.length + " bytes: must have at most " + Request.MAX_BYTES + " (16 MiB)");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,32 @@
+package dev.hearsay.node.runtime;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/** What a member's metadata says. It is most of a member's memory, so members with the same metadata share it. Immutable. */
+record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
+    private static final DecodedMeta NOTHING = new DecodedMeta(Bytes.EMPTY, Map.of(), new Trailer(Set.of(), 0));
+
+    /** One value for each hash slot. A collision only costs another decoding. */
+    private static final AtomicReferenceArray<DecodedMeta> RECENT = new AtomicReferenceArray<>(509);
+
+    /** A member without a layer above memberlist has no tags, whatever its metadata looks like. */
+    static DecodedMeta of(Member member) {
+        if (member.versions().delegateMax() == 0) {
+            return NOTHING;
+        }
+        Bytes meta = member.meta();
+        int slot = Math.floorMod(meta.hashCode(), RECENT.length());
+        DecodedMeta decoded = RECENT.get(slot);
+        if (decoded == null || !decoded.meta.equals(meta)) {
+            decoded = new DecodedMeta(meta, Tags.decode(meta), Trailer.decode(meta));
+            RECENT.set(slot, decoded);
+        }
+        return decoded;
+    }
+}

@@ -1,0 +1,264 @@
+package dev.hearsay.node.service;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.service.CheckState;
+import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.api.service.Services;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.wire.Capability;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.pcollections.TreePMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The services of all members: their facts, joined with the member list and indexed by name. The loop marks what has changed and calls
+ * {@link #refresh} once a turn. Any thread reads.
+ */
+public final class Catalog {
+    private static final Logger log = LoggerFactory.getLogger(Catalog.class);
+    private static final Listing NONE = new Listing(0);
+
+    /** What all instances on a member have in common. */
+    private record Host(String address, Map<String, String> tags, List<CheckState> checks) {
+        boolean leaving() {
+            return checks.get(0).status() != HealthStatus.PASSING;
+        }
+    }
+
+    private record Provider(Host host, TreePMap<String, ServiceInstance> instances) {}
+
+    private final NodeLoop loop;
+    private final Consumer<Set<String>> onChange;
+    private final LogLimit malformedLines = new LogLimit();
+    private final Map<String, Listing> listings = new ConcurrentHashMap<>();
+    private final Map<String, Provider> providers = new ConcurrentHashMap<>();
+
+    /** The ids to read again, by member. */
+    private final Map<String, Set<String>> stale = new TreeMap<>();
+
+    /**
+     * Makes an empty catalog.
+     *
+     * @param onChange gets the {@linkplain #fold folded} names of changed services, on the loop
+     */
+    public Catalog(NodeLoop loop, Consumer<Set<String>> onChange) {
+        this.loop = loop;
+        this.onChange = onChange;
+    }
+
+    /** Names match in any letter case, as in Consul and DNS. */
+    public static String fold(String name) {
+        return name.toLowerCase(Locale.ROOT);
+    }
+
+    // ---- any thread
+
+    public Listing listing(String name) {
+        Listing exact = listings.get(name);
+        return exact != null ? exact : listings.getOrDefault(fold(name), NONE);
+    }
+
+    public List<String> names() {
+        return new TreeMap<>(listings).values().stream().map(Listing::name).toList();
+    }
+
+    public List<ServiceInstance> instancesOn(String member) {
+        Provider provider = providers.get(member);
+        return provider == null ? List.of() : List.copyOf(provider.instances.values());
+    }
+
+    public List<CheckState> checks(ClusterMember member) {
+        Provider provider = providers.get(member.name());
+        return provider == null ? List.of(health(member)) : provider.host.checks;
+    }
+
+    // ---- on the loop
+
+    /** A fact has been written or dropped. */
+    public void factChanged(EntryId id, NavigableMap<EntryId, Entry> entries) {
+        String serviceId = ServiceFact.serviceId(id.key());
+        if (serviceId != null) {
+            stale(id.collection()).add(serviceId);
+        } else if (id.key().equals(ServiceFact.INCARNATION)) {
+            stale(id.collection());
+        } else if (id.key().length() == 0) {
+            // It says which process's facts count.
+            stale(id.collection()).addAll(serviceIds(id.collection(), entries));
+        }
+    }
+
+    /** A member has another status, address or tags. */
+    public void memberChanged(String member, NavigableMap<EntryId, Entry> entries) {
+        if (entries.containsKey(EntryId.first(StateKind.FACT, member))) {
+            stale(member);
+        }
+    }
+
+    private Set<String> stale(String member) {
+        return stale.computeIfAbsent(member, name -> new TreeSet<>());
+    }
+
+    /** Publishes what has changed. */
+    public void refresh(NavigableMap<EntryId, Entry> entries) {
+        if (stale.isEmpty()) {
+            return;
+        }
+        Map<String, Listing> changed = new TreeMap<>();
+        boolean any = false;
+        for (Map.Entry<String, Set<String>> each : stale.entrySet()) {
+            any |= refresh(each.getKey(), each.getValue(), entries, changed);
+        }
+        stale.clear();
+        changed.forEach((name, listing) -> listings.compute(name, (key, before) -> listing.isEmpty() ? null : listing));
+        if (any || !changed.isEmpty()) {
+            onChange.accept(changed.keySet());
+        }
+    }
+
+    /** Returns whether the member as a whole has changed. */
+    private boolean refresh(
+            String member, Set<String> ids, NavigableMap<EntryId, Entry> entries, Map<String, Listing> changed) {
+        Provider before = providers.get(member);
+        TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
+        Host host = host(member, entries);
+        if (before == null && host == null) {
+            return false;
+        }
+        boolean otherHost = before == null || !before.host.equals(host);
+        if (otherHost) {
+            ids.addAll(instances.keySet());
+            ids.addAll(serviceIds(member, entries));
+        } else if (before != null) {
+            host = before.host; // one copy for all its instances
+        }
+        for (String id : ids) {
+            ServiceInstance was = instances.get(id);
+            ServiceInstance is = host == null ? null : instance(member, host, fact(member, id, entries));
+            if (!Objects.equals(was, is)) {
+                instances = is == null ? instances.minus(id) : instances.plus(id, is);
+                edit(changed, was, Listing::without);
+                edit(changed, is, Listing::with);
+            }
+        }
+        if (host == null || (instances.isEmpty() && host.checks.size() == 1)) {
+            return providers.remove(member) != null;
+        }
+        providers.put(member, new Provider(host, instances));
+        return otherHost;
+    }
+
+    private void edit(
+            Map<String, Listing> changed,
+            @Nullable ServiceInstance instance,
+            BiFunction<Listing, ServiceInstance, Listing> change) {
+        if (instance != null) {
+            String name = fold(instance.service().name());
+            Listing listing = changed.containsKey(name) ? changed.get(name) : listings.get(name);
+            changed.put(
+                    name, change.apply(listing == null ? new Listing(Prng.mix(loop.nanoTime())) : listing, instance));
+        }
+    }
+
+    /** Returns null if the member's facts do not count. */
+    private @Nullable Host host(String name, NavigableMap<EntryId, Entry> entries) {
+        Member known = loop.member(name);
+        if (known == null || !known.state().live()) {
+            return null;
+        }
+        ClusterMember member = ApiConversion.toApi(known);
+        CheckState health = health(member);
+        Provider before = providers.get(name);
+        boolean back = before == null || (before.host.leaving() && health.status() == HealthStatus.PASSING);
+        if (back && !confirmed(known, entries)) {
+            return null;
+        }
+        // A successor without shared state cannot withdraw the facts under its name.
+        if (!member.capabilities().contains(Capability.STATE)) {
+            return null;
+        }
+        ServiceFact own = fact(name, Services.WHOLE_MEMBER, entries);
+        return new Host(
+                known.address().host(), member.tags(), concat(List.of(health), own == null ? List.of() : own.checks()));
+    }
+
+    /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
+    private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
+        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, loop.wallMillis());
+        try {
+            return value != null && Long.parseLong(value.text()) >= member.incarnation();
+        } catch (NumberFormatException malformed) {
+            return false;
+        }
+    }
+
+    private static @Nullable ServiceInstance instance(String member, Host host, @Nullable ServiceFact fact) {
+        return fact == null || fact.service() == null
+                ? null
+                : new ServiceInstance(
+                        fact.service(), member, host.address, host.tags, concat(host.checks, fact.checks()));
+    }
+
+    private static List<CheckState> concat(List<CheckState> first, List<CheckState> second) {
+        return second.isEmpty()
+                ? first
+                : Stream.concat(first.stream(), second.stream()).toList();
+    }
+
+    private static CheckState health(ClusterMember member) {
+        String trouble = switch (member.status()) {
+            case ALIVE, SUSPECT -> "";
+            case LEAVING -> member.restarting() ? "Agent is restarting" : "Agent is leaving";
+            case LEFT, FAILED -> "Agent not live or unreachable";
+        };
+        return new CheckState(
+                CheckState.MEMBER_HEALTH,
+                "Serf Health Status",
+                Services.WHOLE_MEMBER,
+                "",
+                trouble.isEmpty() ? HealthStatus.PASSING : HealthStatus.CRITICAL,
+                "",
+                trouble.isEmpty() ? "Agent alive and reachable" : trouble);
+    }
+
+    private static List<String> serviceIds(String member, NavigableMap<EntryId, Entry> entries) {
+        return Views.collection(entries, StateKind.FACT, member).stream()
+                .map(entry -> ServiceFact.serviceId(entry.id().key()))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    private @Nullable ServiceFact fact(String member, String serviceId, NavigableMap<EntryId, Entry> entries) {
+        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), loop.wallMillis());
+        ServiceFact fact = value == null ? null : ServiceFact.decode(serviceId, value);
+        if (value != null && fact == null && malformedLines.pass(loop.nanoTime())) {
+            log.warn(
+                    "a service of member '{}' is left out: it is malformed, or from a later release{}",
+                    member,
+                    malformedLines.takeHeldBack());
+        }
+        return fact;
+    }
+}

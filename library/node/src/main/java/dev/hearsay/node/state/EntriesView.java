@@ -1,0 +1,171 @@
+package dev.hearsay.node.state;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.StateType;
+import dev.hearsay.api.StateView;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.node.service.ServiceFact;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What entries say together at one time. Immutable. */
+public final class EntriesView implements StateView {
+    private final NavigableMap<EntryId, Entry> entries;
+    private final CollectionSizes sizes;
+    private final long wallMillis;
+
+    /** What these entries say together at that time. */
+    public EntriesView(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes, long wallMillis) {
+        this.entries = entries;
+        this.sizes = sizes;
+        this.wallMillis = wallMillis;
+    }
+
+    @Override
+    public SortedMap<String, byte[]> facts(String member) {
+        requireNonNull(member, "member is null");
+        return arrays(visibleFacts(member));
+    }
+
+    private SortedMap<Bytes, Bytes> visibleFacts(String member) {
+        SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, wallMillis);
+        facts.keySet().removeIf(ServiceFact::reserves);
+        return facts;
+    }
+
+    @Override
+    public SortedSet<String> names(StateType type) {
+        requireNonNull(type, "type is null");
+        SortedSet<String> names = Views.names(entries, type.kind(), wallMillis);
+        if (type == StateType.FACT) {
+            // A member may have taken back all that it had said.
+            names.removeIf(member -> visibleFacts(member).isEmpty());
+        }
+        return names;
+    }
+
+    @Override
+    public Optional<byte[]> mapValue(String map, String key) {
+        requireNonNull(map, "map is null");
+        requireNonNull(key, "key is null");
+        return Optional.ofNullable(Views.mapValue(entries, map, KeyText.bytes(key), wallMillis))
+                .map(Bytes::toArray);
+    }
+
+    @Override
+    public SortedMap<String, byte[]> map(String name) {
+        requireNonNull(name, "name is null");
+        return arrays(Views.map(entries, name, wallMillis));
+    }
+
+    @Override
+    public List<byte[]> set(String name) {
+        requireNonNull(name, "name is null");
+        return arrays(Views.set(entries, name, wallMillis));
+    }
+
+    @Override
+    public boolean contains(String set, byte[] element) {
+        requireNonNull(set, "set is null");
+        requireNonNull(element, "element is null");
+        return Views.contains(entries, set, Bytes.of(element), wallMillis);
+    }
+
+    @Override
+    public long counter(String name) {
+        requireNonNull(name, "name is null");
+        return Views.counter(entries, name, wallMillis);
+    }
+
+    @Override
+    public List<byte[]> register(String name) {
+        requireNonNull(name, "name is null");
+        return arrays(Views.register(entries, name, wallMillis));
+    }
+
+    @Override
+    public List<Item> page(StateType type, String collection, Bytes prefix, @Nullable Bytes after, int limit) {
+        requireNonNull(type, "type is null");
+        requireNonNull(collection, "collection is null");
+        requireNonNull(prefix, "prefix is null");
+        List<Item> page = new ArrayList<>();
+        if (type == StateType.FACT) {
+            visibleFacts(collection).forEach((key, value) -> offer(page, key, value, prefix, after, limit));
+            return page;
+        }
+        if (type != StateType.MAP && type != StateType.SET) {
+            throw new IllegalArgumentException("type is " + type + ": must be MAP, SET or FACT");
+        }
+        EntryId from = EntryId.first(type.kind(), collection, after != null && begins(after, prefix) ? after : prefix);
+        for (Entry entry : entries.subMap(from, true, EntryId.behind(type.kind(), collection), false)
+                .values()) {
+            Bytes key = entry.id().key();
+            if (page.size() == limit || !begins(key, prefix)) {
+                break;
+            }
+            if (entry.holds(wallMillis)) {
+                offer(page, key, entry.value(), prefix, after, limit);
+            }
+        }
+        return page;
+    }
+
+    /** Adds what belongs to a page; several owners may have an entry of the same key. */
+    private static void offer(List<Item> page, Bytes key, Bytes value, Bytes prefix, @Nullable Bytes after, int limit) {
+        boolean again = !page.isEmpty() && page.get(page.size() - 1).key().equals(key);
+        boolean behind = after == null || EntryId.first(0, "", key).compareTo(EntryId.first(0, "", after)) > 0;
+        if (page.size() < limit && !again && behind && begins(key, prefix)) {
+            page.add(new Item(key, value));
+        }
+    }
+
+    private static boolean begins(Bytes key, Bytes prefix) {
+        if (key.length() < prefix.length()) {
+            return false;
+        }
+        for (int i = 0; i < prefix.length(); i++) {
+            if (key.at(i) != prefix.at(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public int size() {
+        int size = sizes.total(wallMillis);
+        for (String member : Views.names(entries, StateKind.FACT, wallMillis)) {
+            size += visibleFacts(member).size();
+        }
+        return size;
+    }
+
+    /** How many keys or elements a collection has. */
+    public int size(int kind, String name) {
+        return sizes.of(kind, name, wallMillis);
+    }
+
+    private static SortedMap<String, byte[]> arrays(SortedMap<Bytes, Bytes> values) {
+        SortedMap<String, byte[]> arrays = new TreeMap<>();
+        values.forEach((key, value) -> arrays.put(KeyText.text(key), value.toArray()));
+        return arrays;
+    }
+
+    private static List<byte[]> arrays(Collection<Bytes> values) {
+        List<byte[]> arrays = new ArrayList<>(values.size());
+        values.forEach(value -> arrays.add(value.toArray()));
+        return arrays;
+    }
+}

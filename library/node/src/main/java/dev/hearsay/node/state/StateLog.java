@@ -1,0 +1,125 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.core.Event;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.runtime.LogLimit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Warns of whatever puts shared state at risk. Runs on the node's loop. */
+public final class StateLog {
+    private static final Logger log = LoggerFactory.getLogger(StateLog.class);
+
+    /** Entries named in one warning. The debug level names all. */
+    private static final int NAMED = 20;
+
+    private final String node;
+    private final StateConfig config;
+    private final LogLimit fullLines = new LogLimit();
+    private final LogLimit cutLines = new LogLimit();
+    private final LogLimit fetchLines = new LogLimit();
+    private final List<Entry> returned = new ArrayList<>();
+
+    /** The log of the node with that name. */
+    public StateLog(String node, StateConfig config) {
+        this.node = node;
+        this.config = config;
+    }
+
+    /** Logs an event, and returns whether it is one of those that only the log needs. */
+    public boolean on(Event event, long now) {
+        if (event instanceof Event.StateReturned back) {
+            returned.add(back.entry());
+        } else if (event instanceof Event.StateFull full) {
+            if (fullLines.pass(now)) {
+                log.warn(
+                        "node '{}' has no room for {} of another member, so its shared state is incomplete. It holds at most {} entries and {} bytes: raise maxEntries, maxBytes or the heap{}",
+                        node,
+                        name(full.entry()),
+                        config.maxEntries(),
+                        config.maxBytes(),
+                        fullLines.takeHeldBack());
+            }
+        } else if (event instanceof Event.StateTombstonesCut cut) {
+            if (cutLines.pass(now)) {
+                log.warn(
+                        "node '{}' drops tombstones after {} minutes, because the shared state is nearly full here or at another member. A member that is away for longer can bring deleted keys back: raise maxEntries, maxBytes or the heap{}",
+                        node,
+                        Duration.ofMillis(cut.ageMillis()).toMinutes(),
+                        cutLines.takeHeldBack());
+            }
+        } else if (event instanceof Event.StateFetchFailed failed) {
+            if (fetchLines.pass(now)) {
+                log.warn(
+                        "node '{}' has failed {} times in a row to fetch shared state, last from '{}' ({}). It keeps trying: check that TCP gets through{}",
+                        node,
+                        failed.times(),
+                        failed.member(),
+                        failed.failure().name().toLowerCase(Locale.ROOT),
+                        fetchLines.takeHeldBack());
+            }
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** Logs the entries that have returned in this turn. */
+    public void endTurn() {
+        if (!returned.isEmpty()) {
+            log.warn(
+                    "node '{}' has received {} entries that are older than its tombstones, from a member or store that was away for long. Any that were deleted meanwhile are back: {}",
+                    node,
+                    returned.size(),
+                    names(returned));
+            returned.clear();
+        }
+    }
+
+    /** Logs that entries were dropped, and where they can be found. */
+    public void setAside(List<Entry> entries, String reason, String where) {
+        log.warn(
+                "node '{}' drops {} entries of shared state ({}): {}. {}",
+                node,
+                entries.size(),
+                reason,
+                names(entries),
+                where);
+    }
+
+    /** Warns if a leave goes on although no other member has everything. */
+    public void handedOff(Event.StateHandedOff end, boolean stored) {
+        if (!end.complete()) {
+            log.warn(
+                    "node '{}' leaves before another member has confirmed all of its shared state: {} own writes are unconfirmed. {}",
+                    node,
+                    end.writes(),
+                    stored
+                            ? "Its store keeps them, and they spread when it returns"
+                            : "Whatever only this node has is lost");
+        }
+    }
+
+    private String names(List<Entry> entries) {
+        String first = entries.stream().limit(NAMED).map(StateLog::name).collect(Collectors.joining(", "));
+        if (entries.size() <= NAMED) {
+            return first;
+        }
+        entries.subList(NAMED, entries.size()).forEach(entry -> log.debug("node '{}': also {}", node, name(entry)));
+        return first + ", and " + (entries.size() - NAMED) + " more that the debug level names";
+    }
+
+    private static String name(Entry entry) {
+        EntryId id = entry.id();
+        String collection = StateKind.text(id.kind()) + " '" + id.collection() + "'";
+        return id.key().length() == 0 ? collection : "'" + KeyText.text(id.key()) + "' in " + collection;
+    }
+}

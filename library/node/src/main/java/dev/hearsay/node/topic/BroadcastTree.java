@@ -1,0 +1,265 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.core.membership.Incarnation;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * This node's place in the tree of one stream. Payloads come from one parent and go to the children. The other
+ * neighbors get announcements, and graft when their own parent stays silent.
+ *
+ * <p>It differs from Plumtree in three ways. Edges start lazy, so the first message is not flooded. Each publisher has
+ * its own tree, so publishers do not prune each other's edges. Messages are relayed in order, so an announcement is a
+ * range, and the latest one makes up for all that were lost.
+ */
+final class BroadcastTree {
+    private static final long ANNOUNCE_PAUSE_NANOS = 10_000_000;
+
+    /** How much younger than it is a message may look, after it has waited in the socket of a paused process. */
+    private static final long MAX_HIDDEN_AGE_NANOS = 600_000_000_000L;
+
+    private final TopicContext context;
+    private final LocalTopic topic;
+    private final StreamId id;
+    private final MessageLog log;
+    private final ParentChoice parent;
+    private final Map<String, Edge> edges = new LinkedHashMap<>();
+
+    /** Messages before this one are older than the node's subscription. */
+    private long liveFrom;
+
+    /** The highest that was heard of the publishing process; 0 if none. */
+    private long incarnation;
+
+    private long lastPublished;
+    private boolean announcePaused;
+    private boolean retired;
+    private boolean closed;
+    private boolean flowing;
+
+    BroadcastTree(TopicContext context, LocalTopic topic, StreamId id) {
+        this.context = context;
+        this.topic = topic;
+        this.id = id;
+        this.log = new MessageLog(context.retention());
+        this.parent = new ParentChoice(context, this);
+        this.lastPublished = context.now();
+    }
+
+    StreamId id() {
+        return id;
+    }
+
+    MessageLog log() {
+        return log;
+    }
+
+    Collection<Edge> edges() {
+        return edges.values();
+    }
+
+    long subscribedAt() {
+        return topic.subscribedAt();
+    }
+
+    long quietNanos() {
+        return context.now() - lastPublished;
+    }
+
+    /** Returns the first message for a listener that subscribes at this moment. */
+    long startFor(int history) {
+        return Math.max(log.first(), Math.max(liveFrom, log.next()) - history);
+    }
+
+    boolean followsEarlierSession() {
+        return !flowing && !topic.sessionsBefore(id).isEmpty();
+    }
+
+    long incarnation() {
+        return topic.publishes(this) ? context.directory().incarnation() : incarnation;
+    }
+
+    /** Compares two sessions of a publisher. Incarnations rise even if its clock was set back; session numbers do not. */
+    boolean follows(BroadcastTree other) {
+        return (comparable(other) && incarnation() != other.incarnation())
+                ? Incarnation.newer(incarnation(), other.incarnation())
+                : id.session() > other.id.session();
+    }
+
+    private boolean comparable(BroadcastTree other) {
+        return incarnation() != 0 && other.incarnation() != 0;
+    }
+
+    /** A session that publishes long after its successor is alive, whatever the numbers say. */
+    private boolean overtaken(long published) {
+        BroadcastTree last = topic.lastDelivered(id.publisher());
+        return last != null
+                && last != this
+                && last.follows(this)
+                && published - last.lastPublished < (comparable(last) ? MAX_HIDDEN_AGE_NANOS : 0);
+    }
+
+    /** A restarted publisher's messages wait for those of its former process. */
+    boolean awaitsEarlierSession() {
+        return topic.sessionsBefore(id).stream()
+                .anyMatch(
+                        earlier -> follows(earlier) && earlier.edges().stream().anyMatch(Edge::ahead));
+    }
+
+    /** Starts at a sequence, which is history up to {@code live}. */
+    void start(long sequence, long live) {
+        liveFrom = live;
+        log.restartAt(sequence, live < sequence ? context.now() : subscribedAt());
+        topic.onStart(this);
+        if (live < sequence) {
+            topic.onGap(id, live, sequence - 1);
+        }
+    }
+
+    void append(byte[] payload, long published) {
+        lastPublished = published;
+        flowing = true;
+        retired = false;
+        log.append(payload, published);
+        spread();
+        long sequence = log.next() - 1;
+        if (!overtaken(published)) {
+            topic.onMessage(this, sequence, payload);
+        } else if (sequence >= liveFrom) {
+            topic.onGap(id, sequence, sequence);
+        }
+    }
+
+    void onFrame(String member, TopicHead head, byte[] body) {
+        if (incarnation == 0 || (head.incarnation() != 0 && Incarnation.newer(head.incarnation(), incarnation))) {
+            incarnation = head.incarnation();
+        }
+        Edge edge = edge(member);
+        edge.onHead(head);
+        switch (head.type()) {
+            case IHAVE -> {
+                parent.onLazy(edge);
+                confirm(edge);
+            }
+            case GRAFT -> edge.onGraft(head);
+            case PRUNE -> edge.onPrune();
+            case PUSHING -> onPushing(edge, head);
+            case GOSSIP -> onGossip(edge, head, body);
+        }
+        parent.review();
+    }
+
+    private void onPushing(Edge edge, TopicHead head) {
+        if (!parent.is(edge)) {
+            edge.prune();
+            return;
+        }
+        parent.onPushing();
+        if (!log.started()) {
+            long live = Math.max(1, head.detail());
+            if (live >= head.sequence() || !parent.avoidGap(edge)) {
+                start(head.sequence(), live);
+                spread();
+            }
+        } else if (head.sequence() > log.next() && !parent.avoidGap(edge)) {
+            topic.onGap(id, log.next(), head.sequence() - 1);
+            log.restartAt(head.sequence(), context.now());
+            spread();
+        }
+    }
+
+    private void onGossip(Edge edge, TopicHead head, byte[] body) {
+        if (!flowing && awaitsEarlierSession()) {
+            parent.forget(edge);
+        } else if (head.sequence() == log.next()) {
+            context.counters().add(TopicCount.RECEIVED, 1);
+            append(body, context.now() - head.detail());
+            confirm(edge);
+        } else {
+            context.counters().add(TopicCount.DUPLICATES, 1);
+        }
+        if (!parent.is(edge)) {
+            edge.prune();
+        }
+    }
+
+    /** The publisher waits to hear that somebody has its messages. */
+    private void confirm(Edge edge) {
+        if (log.started() && edge.member().equals(id.publisher())) {
+            edge.announce();
+        }
+    }
+
+    private void spread() {
+        edges.values().forEach(context.scheduler()::wake);
+        if (!announcePaused) {
+            announceAndPause();
+        }
+    }
+
+    private void announceAndPause() {
+        announceNews();
+        announcePaused = true;
+        long announced = log.next();
+        context.loop()
+                .schedule(
+                        () -> {
+                            announcePaused = false;
+                            if (log.next() > announced) {
+                                announceAndPause();
+                            }
+                        },
+                        ANNOUNCE_PAUSE_NANOS);
+    }
+
+    void announceNews() {
+        for (String member : topic.neighbors()) {
+            if (concerns(member)) {
+                edge(member).announceNews();
+            }
+        }
+    }
+
+    /** A retired stream concerns those that may have missed its end. Telling later subscribers would keep it for ever. */
+    private boolean concerns(String member) {
+        return log.started() && !closed && (!retired || topic.subscribedDuring(member, this));
+    }
+
+    /** Repeats the announcement, in case the member has forgotten it. */
+    void remind(String member) {
+        if (concerns(member)) {
+            edge(member).announce();
+        }
+    }
+
+    /** Forgets all about a member. If it is still a neighbor, the edge starts anew. */
+    void reset(String member) {
+        Edge edge = edges.remove(member);
+        if (edge != null) {
+            context.scheduler().cancel(edge);
+            parent.forget(edge);
+            parent.review();
+            announceNews();
+        }
+    }
+
+    /** Drops the messages. The position stays, so that nothing is delivered twice and members that lag hear of a gap. */
+    void retire() {
+        retired = true;
+        log.clear();
+    }
+
+    /** The stream is forgotten. */
+    void close() {
+        closed = true;
+        log.clear();
+        edges.values().forEach(context.scheduler()::cancel);
+        edges.values().forEach(parent::forget);
+        edges.clear();
+    }
+
+    private Edge edge(String member) {
+        return edges.computeIfAbsent(member, name -> new Edge(context, id, log, this::incarnation, name));
+    }
+}

@@ -1,0 +1,140 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.Write;
+import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.wire.Capability;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Who subscribes to what: the facts {@code hearsay.topic/NAME}, joined with the member list. */
+public final class Directory {
+    private static final Logger log = LoggerFactory.getLogger(Directory.class);
+    private static final String PREFIX = "hearsay.topic/";
+    private static final long RETRY_NANOS = 250_000_000;
+
+    /** A session stays below 2^53, which JSON readers hold exactly. */
+    private static final int RANDOM_BITS = 11;
+
+    private final NodeLoop loop;
+    private final Cluster cluster;
+    private final String self;
+    private final Supplier<NavigableMap<EntryId, Entry>> entries;
+    private final Map<String, Write> unwritten = new LinkedHashMap<>();
+    private final LogLimit refusalLines = new LogLimit();
+    private boolean retrying;
+    private long lastSession;
+
+    /** Reads nothing yet. Any thread. */
+    public Directory(NodeLoop loop, Cluster cluster, Supplier<NavigableMap<EntryId, Entry>> entries) {
+        this.loop = loop;
+        this.cluster = cluster;
+        this.self = cluster.self().name();
+        this.entries = entries;
+    }
+
+    /** Returns the topic that a fact subscribes to, or null if it is no subscription. */
+    static @Nullable String topicOf(EntryId fact) {
+        String key = fact.key().text();
+        return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : null;
+    }
+
+    /** Returns when a {@link #subscription} began, by its member's wall clock; 0 if the value does not tell. */
+    static long startMillis(Bytes subscription) {
+        try {
+            return Long.parseLong(subscription.text()) >> RANDOM_BITS;
+        } catch (NumberFormatException malformed) {
+            return 0;
+        }
+    }
+
+    /** Returns the sorted names of the live subscribers. */
+    public List<String> subscribers(String topic) {
+        return cluster.members().stream()
+                .map(ClusterMember::name)
+                .filter(member -> subscription(member, topic) != null)
+                .toList();
+    }
+
+    String self() {
+        return self;
+    }
+
+    long incarnation() {
+        Member member = loop.member(self);
+        return member == null ? 0 : member.incarnation();
+    }
+
+    /** A damped member that answers counts, because it does not know that it is damped. */
+    boolean live(String name) {
+        Member member = loop.member(name);
+        return member != null && member.claimed().live();
+    }
+
+    /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
+    @Nullable Bytes subscription(String member, String topic) {
+        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), loop.wallMillis());
+        // A successor without shared state cannot withdraw the facts under its name.
+        return value != null
+                        && live(member)
+                        && cluster.member(member)
+                                .filter(known -> known.capabilities().contains(Capability.STATE))
+                                .isPresent()
+                ? value
+                : null;
+    }
+
+    /** Returns a number that rises with the time of day, and differs between processes. */
+    long newSession() {
+        loop.turn((node, now, out) -> {
+            long random = Prng.mix(node.state().replica()) >>> (Long.SIZE - RANDOM_BITS);
+            lastSession = Math.max(lastSession + 1, (loop.wallMillis() << RANDOM_BITS) | random);
+        });
+        return lastSession;
+    }
+
+    void declare(String topic, boolean subscribed) {
+        unwritten.remove(topic);
+        Bytes key = Bytes.of(PREFIX + topic);
+        if (subscribed) {
+            unwritten.put(topic, new Write.Fact(key, Bytes.of(Long.toString(newSession()))));
+        } else if (subscription(self, topic) != null) {
+            unwritten.put(topic, new Write.Fact(key, null));
+        }
+        if (!retrying) {
+            writeOrRetry();
+        }
+    }
+
+    private void writeOrRetry() {
+        loop.turn((node, now, out) -> unwritten.entrySet().removeIf(each -> {
+            try {
+                node.state().write(each.getValue(), now, out);
+                return true;
+            } catch (IllegalArgumentException | IllegalStateException refused) {
+                if (refusalLines.pass(now)) {
+                    log.warn("cannot announce the subscription to '{}' yet: {}", each.getKey(), refused.getMessage());
+                }
+                return false;
+            }
+        }));
+        retrying = !unwritten.isEmpty() && !loop.stopped();
+        if (retrying) {
+            loop.schedule(this::writeOrRetry, RETRY_NANOS);
+        }
+    }
+}

@@ -1,0 +1,141 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.node.link.Frame;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** One stream between this node and one member: what the member holds, and what it is owed. */
+final class Edge {
+    /** A longer message is announced first, so that the child does not take its transfer for silence. */
+    private static final int LONG_MESSAGE_BYTES = 8 << 10;
+
+    private static final byte[] NO_BODY = {};
+
+    private final TopicContext context;
+    private final StreamId stream;
+    private final MessageLog log;
+    private final LongSupplier incarnation;
+    private final String member;
+
+    private long theirFirst;
+    private long theirNext;
+
+    /** The member's clock minus ours, too low by one transit. A subscription thus never seems younger than it is. */
+    private @Nullable Long clockOffset;
+
+    /** The next message to push; 0 while the edge is lazy. */
+    private long cursor;
+
+    private long graftedFrom;
+    private long liveFrom;
+    private long announced;
+    private boolean announcementDue;
+    private TopicHead.@Nullable Type request;
+    private long subscribedAt;
+
+    Edge(TopicContext context, StreamId stream, MessageLog log, LongSupplier incarnation, String member) {
+        this.context = context;
+        this.stream = stream;
+        this.log = log;
+        this.incarnation = incarnation;
+        this.member = member;
+    }
+
+    String member() {
+        return member;
+    }
+
+    long theirNext() {
+        return theirNext;
+    }
+
+    /** Returns whether a graft would bring this node forward. */
+    boolean ahead() {
+        return theirNext > log.next() && (log.started() || clockOffset != null);
+    }
+
+    /** Returns how many messages this node would skip by following the member. */
+    long shortfall() {
+        return Math.max(0, theirFirst - Math.max(1, log.next()));
+    }
+
+    void onHead(TopicHead head) {
+        theirFirst = head.first();
+        theirNext = head.next();
+        if (head.type() == TopicHead.Type.IHAVE) {
+            clockOffset = head.detail() - context.now();
+        }
+    }
+
+    void onGraft(TopicHead head) {
+        if (log.started()) {
+            liveFrom = head.sequence() == 0 ? log.firstSince(head.detail()) : 0;
+            cursor = head.sequence() == 0 ? log.historyBefore(liveFrom) : head.sequence();
+            graftedFrom = cursor;
+        }
+        announce();
+    }
+
+    void onPrune() {
+        cursor = 0;
+        announce();
+    }
+
+    void graft(long since) {
+        subscribedAt = since;
+        request = TopicHead.Type.GRAFT;
+        context.scheduler().wake(this);
+    }
+
+    void prune() {
+        request = TopicHead.Type.PRUNE;
+        context.scheduler().wake(this);
+    }
+
+    void announce() {
+        announcementDue = true;
+        context.scheduler().wake(this);
+    }
+
+    /** Announces on a lazy edge, unless the member knows or has it all. */
+    void announceNews() {
+        if (cursor == 0 && Math.max(announced, theirNext) < log.next()) {
+            announce();
+        }
+    }
+
+    boolean hasFrame() {
+        return request != null || announcementDue || (cursor > 0 && cursor < log.next());
+    }
+
+    Frame takeFrame() {
+        if (request != null) {
+            TopicHead.Type type = request;
+            request = null;
+            return frame(type, log.next(), clockOffset == null ? 0 : subscribedAt + clockOffset, NO_BODY);
+        }
+        boolean due = announcementDue;
+        boolean unannounced = announced <= cursor;
+        announcementDue = false;
+        announced = log.next();
+        if (cursor == 0) {
+            return frame(TopicHead.Type.IHAVE, 0, context.now(), NO_BODY);
+        }
+        if (due || cursor < log.first() || (unannounced && log.get(cursor).payload().length > LONG_MESSAGE_BYTES)) {
+            cursor = Math.max(cursor, log.first());
+            // Not the cursor: a child that has pruned and grafted meanwhile would take it for a gap.
+            return frame(TopicHead.Type.PUSHING, Math.max(graftedFrom, log.first()), liveFrom, NO_BODY);
+        }
+        MessageLog.Kept message = log.get(cursor);
+        return frame(
+                TopicHead.Type.GOSSIP, cursor++, Math.max(0, context.now() - message.published()), message.payload());
+    }
+
+    private Frame frame(TopicHead.Type type, long sequence, long detail, byte[] body) {
+        return new Frame(
+                Frame.Kind.TOPIC,
+                new TopicHead(type, stream, log.first(), log.next(), sequence, detail, incarnation.getAsLong())
+                        .encode(),
+                body);
+    }
+}

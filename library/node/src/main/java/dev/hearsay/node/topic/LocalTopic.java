@@ -1,0 +1,258 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.core.Bytes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** One topic at this node: its listeners, the other subscribers, and a tree for each stream. */
+final class LocalTopic {
+    /** Beyond this, an ended stream is forgotten. If none has ended, frames of a new one are dropped. */
+    static final int MAX_STREAMS = 4096;
+
+    private static final long REPAIR_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
+
+    /** A listener, and the first message that it wants of each stream. */
+    private record Follower(Inbox inbox, int history, Map<StreamId, Long> starts) {}
+
+    private final TopicContext context;
+    private final String name;
+    private final Overlay overlay;
+    private final Confirmations confirmations;
+    private final Map<String, Bytes> subscribers = new HashMap<>();
+    private final NavigableMap<StreamId, BroadcastTree> trees = new TreeMap<>();
+    private final List<Follower> followers = new ArrayList<>();
+
+    /** By publisher, the session of the last message that listeners got. */
+    private final Map<String, BroadcastTree> lastDelivered = new HashMap<>();
+
+    private @Nullable BroadcastTree own;
+    private long subscribedAt;
+
+    LocalTopic(TopicContext context, String name, Duration timeout) {
+        this.context = context;
+        this.name = name;
+        this.overlay = new Overlay(name, context.directory().self());
+        this.confirmations = new Confirmations(context.loop(), name, timeout);
+    }
+
+    String name() {
+        return name;
+    }
+
+    long subscribedAt() {
+        return subscribedAt;
+    }
+
+    List<String> neighbors() {
+        return overlay.neighbors();
+    }
+
+    Collection<BroadcastTree> trees() {
+        return trees.values();
+    }
+
+    Collection<BroadcastTree> sessionsBefore(StreamId id) {
+        return trees.subMap(id.withSession(Long.MIN_VALUE), id).values();
+    }
+
+    boolean publishes(BroadcastTree tree) {
+        return tree == own;
+    }
+
+    @Nullable BroadcastTree lastDelivered(String publisher) {
+        return lastDelivered.get(publisher);
+    }
+
+    /** Returns whether the member subscribed before the stream's history ended. The clocks may differ by that history. */
+    boolean subscribedDuring(String member, BroadcastTree tree) {
+        Bytes subscription = subscribers.get(member);
+        long ended = context.loop().wallMillis() - (tree.quietNanos() - ENDED_HISTORY_NANOS) / 1_000_000;
+        return subscription != null && Directory.startMillis(subscription) < ended;
+    }
+
+    private Collection<BroadcastTree> sessionsAfter(StreamId id) {
+        return trees.subMap(id, false, id.withSession(Long.MAX_VALUE), true).values();
+    }
+
+    /** Returns whether it holds nothing but published messages. */
+    boolean idle() {
+        return followers.isEmpty() && confirmations.isEmpty();
+    }
+
+    void publish(byte[] payload, Topics.Outcome outcome) {
+        if (own == null) {
+            Directory directory = context.directory();
+            own = new BroadcastTree(context, this, new StreamId(name, directory.self(), directory.newSession()));
+            trees.put(own.id(), own);
+            own.start(1, 1);
+        }
+        own.append(payload, context.now());
+        if (subscribers.isEmpty()) {
+            outcome.accept(null);
+        } else {
+            MessageLog log = own.log();
+            log.countUnconfirmed(1);
+            confirmations.await(log.next() - 1, failure -> {
+                log.countUnconfirmed(-1);
+                outcome.accept(failure);
+            });
+        }
+    }
+
+    void subscribe(Inbox inbox, int history, long time) {
+        if (followers.isEmpty()) {
+            subscribedAt = time;
+            context.directory().declare(name, true);
+        }
+        Follower follower = new Follower(inbox, history, new HashMap<>());
+        followers.add(follower);
+        List<BroadcastTree> inOrder = new ArrayList<>(trees());
+        if (inOrder.stream().allMatch(tree -> tree.incarnation() != 0)) {
+            inOrder.sort(Comparator.comparingLong(BroadcastTree::incarnation));
+        }
+        for (BroadcastTree tree : inOrder) {
+            long start = tree.startFor(history);
+            follower.starts.put(tree.id(), start);
+            for (long sequence = start; sequence < tree.log().next(); sequence++) {
+                inbox.message(tree.id(), sequence, tree.log().get(sequence).payload());
+            }
+        }
+    }
+
+    void unsubscribe(Inbox inbox) {
+        followers.removeIf(follower -> follower.inbox == inbox);
+        if (followers.isEmpty()) {
+            context.directory().declare(name, false);
+            trees().stream().filter(tree -> tree != own).toList().forEach(this::forget);
+        }
+    }
+
+    /** Returns false if the frame is dropped. */
+    boolean onFrame(String member, TopicHead head, byte[] body) {
+        BroadcastTree tree = trees.get(head.stream());
+        if (tree == null) {
+            if (followers.isEmpty() || !makeRoom()) {
+                return false;
+            }
+            tree = new BroadcastTree(context, this, head.stream());
+            trees.put(tree.id(), tree);
+        } else if (tree == own) {
+            if (head.next() > tree.log().next()) {
+                return false;
+            }
+            confirmations.confirmBefore(head.next());
+        }
+        tree.onFrame(member, head, body);
+        return true;
+    }
+
+    void onStart(BroadcastTree tree) {
+        for (Follower follower : followers) {
+            long start = tree.startFor(follower.history);
+            // A listener that wants the whole log also wants to hear of a gap before it.
+            follower.starts.put(tree.id(), start == tree.log().first() ? 0 : start);
+        }
+    }
+
+    void onMessage(BroadcastTree tree, long sequence, byte[] payload) {
+        StreamId stream = tree.id();
+        lastDelivered.put(stream.publisher(), tree);
+        for (Follower follower : followers) {
+            if (sequence >= follower.starts.getOrDefault(stream, 0L)) {
+                follower.inbox.message(stream, sequence, payload);
+            }
+        }
+    }
+
+    void onGap(StreamId stream, long first, long last) {
+        for (Follower follower : followers) {
+            long start = Math.max(first, follower.starts.getOrDefault(stream, 0L));
+            if (start <= last) {
+                follower.inbox.gap(stream, start, last);
+            }
+        }
+    }
+
+    /** Reads the status and subscription of these members again. */
+    void refresh(Collection<String> members) {
+        Directory directory = context.directory();
+        for (String member : members) {
+            if (member.equals(directory.self())) {
+                continue;
+            }
+            Bytes subscription = directory.subscription(member, name);
+            Bytes before = subscription == null ? subscribers.remove(member) : subscribers.put(member, subscription);
+            boolean changed = !Objects.equals(before, subscription);
+            if (changed && subscription == null) {
+                overlay.remove(member);
+            } else if (changed) {
+                overlay.add(member);
+            }
+            boolean gone = !directory.live(member);
+            for (BroadcastTree tree : trees()) {
+                // A publisher serves its stream whether it subscribes or not.
+                if (gone
+                        || (changed
+                                && subscription == null
+                                && !member.equals(tree.id().publisher()))) {
+                    tree.reset(member);
+                } else if (changed && neighbors().contains(member)) {
+                    tree.remind(member);
+                }
+            }
+        }
+        trees().forEach(BroadcastTree::announceNews);
+        if (subscribers.isEmpty()) {
+            confirmations.confirmBefore(Long.MAX_VALUE);
+        }
+    }
+
+    /** Drops old messages, and repeats the announcements. */
+    void sweep() {
+        for (BroadcastTree tree : trees()) {
+            if (ended(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
+                tree.retire();
+                tree.announceNews();
+            } else {
+                tree.log().expire(context.now() - REPAIR_NANOS);
+                neighbors().forEach(tree::remind);
+            }
+        }
+    }
+
+    private boolean ended(BroadcastTree tree) {
+        String publisher = tree.id().publisher();
+        return tree != own
+                && (!context.directory().live(publisher)
+                        || sessionsAfter(tree.id()).stream().anyMatch(later -> later.follows(tree))
+                        || lastDelivered.getOrDefault(publisher, tree).follows(tree));
+    }
+
+    private boolean makeRoom() {
+        if (trees.size() >= MAX_STREAMS) {
+            // A recent stream is still announced, and would be delivered again.
+            trees().stream()
+                    .filter(tree -> tree.quietNanos() > 2 * ENDED_HISTORY_NANOS && ended(tree))
+                    .max(Comparator.comparingLong(BroadcastTree::quietNanos))
+                    .ifPresent(this::forget);
+        }
+        return trees.size() < MAX_STREAMS;
+    }
+
+    private void forget(BroadcastTree tree) {
+        tree.close();
+        trees.remove(tree.id());
+        lastDelivered.remove(tree.id().publisher(), tree);
+        followers.forEach(follower -> follower.starts.remove(tree.id()));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.hearsay.node.topic;
+
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the one member that pushes a stream to this node, and replaces it when others are ahead for too long.
+ *
+ * <p>A parent that lacks a message is replaced after a few round trips, which rarely costs anything. One that is
+ * sending it gets more time, because replacing it costs a second copy.
+ */
+final class ParentChoice {
+    private static final long MIN_SILENCE_NANOS = 50_000_000;
+    private static final long MIN_TRANSFER_NANOS = 2_000_000_000;
+    private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
+    private static final Comparator<Edge> BEST_FIRST =
+            Comparator.comparingLong(Edge::shortfall).thenComparingLong(edge -> -edge.theirNext());
+
+    private final TopicContext context;
+    private final BroadcastTree tree;
+    private @Nullable Edge parent;
+    private boolean answered;
+    private long graftedAt;
+    private long silenceNanos = MIN_SILENCE_NANOS;
+    private long transferNanos = MIN_TRANSFER_NANOS;
+
+    /** How far another member was at {@code behindSince}; 0 once this node has got there. */
+    private long target;
+
+    private long behindSince;
+    private boolean timerSet;
+
+    ParentChoice(TopicContext context, BroadcastTree tree) {
+        this.context = context;
+        this.tree = tree;
+    }
+
+    boolean is(Edge edge) {
+        return edge == parent;
+    }
+
+    /** The parent says that it pushes. */
+    void onPushing() {
+        if (!answered) {
+            answered = true;
+            silenceNanos = Math.min(MIN_TRANSFER_NANOS, MIN_SILENCE_NANOS + 2 * (context.now() - graftedAt));
+        }
+    }
+
+    /** A member says that it does not push. That may have crossed our graft. */
+    void onLazy(Edge edge) {
+        if (answered || edge.theirNext() == 0) {
+            forget(edge);
+        }
+    }
+
+    void forget(Edge edge) {
+        if (is(edge)) {
+            parent = null;
+        }
+    }
+
+    /** Turns to a member that holds more of what the parent would skip. Returns false if there is none. */
+    boolean avoidGap(Edge current) {
+        Edge other = bestOther();
+        if (other == null || other.shortfall() >= current.shortfall()) {
+            return false;
+        }
+        graft(other);
+        return true;
+    }
+
+    /** Called after anything that may change the choice. */
+    void review() {
+        long now = context.now();
+        if (target > 0 && tree.log().next() >= target) {
+            target = 0;
+            allowTransfer(Math.max(3 * (now - behindSince), transferNanos - transferNanos / 8));
+        }
+        Edge other = bestOther();
+        if (other == null && !answered) {
+            other = parent; // The graft may need repeating.
+        }
+        if (other == null) {
+            target = 0;
+            return;
+        }
+        if (target == 0) {
+            target = other.theirNext();
+            behindSince = now;
+        }
+        // Otherwise the timer leaves time for a better offer, or for news of the earlier session.
+        if (parent == null && other.shortfall() == 0 && !tree.followsEarlierSession()) {
+            graft(other);
+        }
+        if (!timerSet) {
+            timerSet = true;
+            context.loop().schedule(this::onTimer, silenceNanos / 2);
+        }
+    }
+
+    private void onTimer() {
+        timerSet = false;
+        if (context.loop().stopped()) {
+            return;
+        }
+        Edge other = bestOther();
+        Edge candidate = other == null && !answered ? parent : other;
+        boolean sending = parent != null && (parent.ahead() || !answered) && parent.theirNext() > 0;
+        boolean overdue = target > 0 && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
+        if (candidate != null && overdue && !tree.awaitsEarlierSession()) {
+            if (sending) {
+                // This node's own link may be the slow one.
+                allowTransfer(2 * transferNanos);
+            }
+            graft(candidate);
+        }
+        review();
+    }
+
+    private void allowTransfer(long nanos) {
+        transferNanos = Math.max(MIN_TRANSFER_NANOS, Math.min(MAX_TRANSFER_NANOS, nanos));
+    }
+
+    private @Nullable Edge bestOther() {
+        Edge best = null;
+        for (Edge edge : tree.edges()) {
+            if (!is(edge) && edge.ahead() && (best == null || BEST_FIRST.compare(edge, best) < 0)) {
+                best = edge;
+            }
+        }
+        return best;
+    }
+
+    private void graft(Edge edge) {
+        if (parent != null) {
+            parent.prune();
+        }
+        parent = edge;
+        answered = false;
+        graftedAt = context.now();
+        behindSince = graftedAt;
+        edge.graft(tree.subscribedAt());
+        context.counters().add(TopicCount.GRAFTS, 1);
+    }
+}

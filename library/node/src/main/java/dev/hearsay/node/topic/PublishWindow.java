@@ -1,0 +1,40 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.api.message.MessageConfig;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Bounds the unconfirmed messages of a node. One topic gets half, so a stalled one leaves room for others. Thread-safe. */
+public final class PublishWindow {
+    private final long maxBytes;
+    private final Map<String, Long> byTopic = new HashMap<>();
+    private long bytes;
+
+    /** Makes a window that is smaller than the logs, so that they can hold what is unconfirmed. */
+    public PublishWindow(MessageConfig config) {
+        this.maxBytes = Topics.retainedBytes(config) / 2;
+    }
+
+    /** Takes room for a message. Returns what gives it back, or null if there is none. */
+    public synchronized @Nullable Runnable reserve(String topic, byte[] payload) {
+        long weight = MessageLog.weight(payload);
+        if (bytes >= maxBytes || byTopic.getOrDefault(topic, 0L) >= maxBytes / 2) {
+            return null;
+        }
+        count(topic, weight);
+        return () -> count(topic, -weight);
+    }
+
+    /** Describes the bound, for a refusal. */
+    public String rule() {
+        return "at most " + maxBytes / 2 + " bytes of a topic and " + maxBytes
+                + " of all may be unconfirmed. Wait for earlier messages, or raise maxBufferedBytes";
+    }
+
+    private synchronized void count(String topic, long more) {
+        bytes += more;
+        byTopic.merge(topic, more, Long::sum);
+        byTopic.remove(topic, 0L);
+    }
+}

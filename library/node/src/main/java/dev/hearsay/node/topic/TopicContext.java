@@ -1,0 +1,16 @@
+package dev.hearsay.node.topic;
+
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.NodeLoop;
+
+/** What the parts of one node's topics share. */
+record TopicContext(
+        NodeLoop loop,
+        Directory directory,
+        FrameScheduler scheduler,
+        Counters<TopicCount> counters,
+        Retention retention) {
+    long now() {
+        return loop.nanoTime();
+    }
+}

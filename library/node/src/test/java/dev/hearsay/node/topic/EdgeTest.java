@@ -1,0 +1,54 @@
+package dev.hearsay.node.topic;
+
+import static java.util.Objects.requireNonNull;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The frames that a parent owes its child. */
+class EdgeTest {
+    private static final StreamId STREAM = new StreamId("prices", "publisher", 1);
+    private static final byte[] LONG_MESSAGE = new byte[20_000];
+
+    private final TopicContext context = frozenContext();
+    private final MessageLog log = new MessageLog(context.retention());
+    private final Edge edge = new Edge(context, STREAM, log, () -> 1, "child");
+
+    @SuppressWarnings("NullAway") // The loop runs no task, so nothing reaches links or the directory.
+    private static TopicContext frozenContext() {
+        NodeLoop loop = (NodeLoop) Proxy.newProxyInstance(
+                NodeLoop.class.getClassLoader(), new Class<?>[] {NodeLoop.class}, (proxy, method, args) -> 0L);
+        Counters<TopicCount> counters = new Counters<>("", TopicCount.class);
+        return new TopicContext(
+                loop, null, new FrameScheduler(loop, null, member -> {}), counters, new Retention(counters, 1 << 20));
+    }
+
+    private List<String> frames() {
+        List<String> frames = new ArrayList<>();
+        while (edge.hasFrame()) {
+            TopicHead head = requireNonNull(TopicHead.decode(edge.takeFrame().head()));
+            frames.add(head.type() + " " + head.sequence());
+        }
+        return frames;
+    }
+
+    /** A child that has pruned and grafted again may lack what was pushed, and takes a later start for a gap. */
+    @Test
+    void pushingSkipsOnlyWhatTheLogHasLost() {
+        log.restartAt(1, 0);
+        log.append(LONG_MESSAGE, 0);
+        edge.onGraft(new TopicHead(TopicHead.Type.GRAFT, STREAM, 1, 1, 1, 0, 0));
+        assertEquals(List.of("PUSHING 1", "GOSSIP 1"), frames());
+        log.append(LONG_MESSAGE, 0);
+        assertEquals(List.of("PUSHING 1", "GOSSIP 2"), frames());
+        log.append(LONG_MESSAGE, 0);
+        log.clear();
+        log.append(LONG_MESSAGE, 0);
+        assertEquals(List.of("PUSHING 4", "GOSSIP 4"), frames());
+    }
+}
