@@ -27,10 +27,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-experiment</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-web</artifactId>
     </dependency>
     <dependency>

@@ -3,6 +3,7 @@ package dev.hearsay.spring;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,7 +74,19 @@ final class ClusterFactory {
         if (text.matches("\\d+")) {
             throw new IllegalArgumentException("'" + text + "' is a number. Write :" + text + " for that port");
         }
-        return HostPort.parse(text.matches("(:\\d+)?") ? "0.0.0.0" + text : text, Hearsay.DEFAULT_PORT);
+        return address(text.matches("(:\\d+)?") ? "0.0.0.0" + text : text, Hearsay.DEFAULT_PORT);
+    }
+
+    private static HostPort address(String text, int defaultPort) {
+        String problem = "'" + text + "' is not an address. Write host, host:port or [ipv6]:port";
+        if (text.matches("\\d+(:\\d+)?")) {
+            throw new IllegalArgumentException(problem);
+        }
+        try {
+            return HostPort.parse(text, defaultPort).requireHost();
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(problem + ", with a port up to 65535", e);
+        }
     }
 
     private Hearsay.Builder builder() {
@@ -84,7 +97,7 @@ final class ClusterFactory {
             return builder.bind(address.host(), address.port());
         });
         apply("hearsay.advertise", properties.advertise(), text -> {
-            HostPort address = HostPort.parse(text, 0);
+            HostPort address = address(text, 0);
             return builder.advertise(address.host(), address.port());
         });
         apply(

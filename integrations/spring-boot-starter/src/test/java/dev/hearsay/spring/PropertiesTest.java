@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.text.HostPort;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;

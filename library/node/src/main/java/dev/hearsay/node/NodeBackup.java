@@ -11,7 +11,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
-import dev.hearsay.node.state.BackupFile;
+import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.state.BackupNotNow;
 import dev.hearsay.node.state.BackupWriter;
 import dev.hearsay.node.state.StateImport;
@@ -67,7 +67,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public long exportTo(Path file) throws IOException {
-        return BackupFile.save(requireNonNull(file, "file is null"), this::exportTo);
+        return AtomicFile.save(requireNonNull(file, "file is null"), this::exportTo);
     }
 
     @Override

@@ -4,7 +4,7 @@ import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
-import dev.hearsay.node.state.BackupFile;
+import dev.hearsay.node.file.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -49,7 +49,7 @@ final class BackupTransfer {
     }
 
     int export(StateClient state) throws IOException {
-        BackupFile.Content content = to -> {
+        AtomicFile.Content content = to -> {
             try {
                 return state.export(to);
             } catch (RpcException e) {
@@ -59,7 +59,7 @@ final class BackupTransfer {
         boolean piped = file.equals(STANDARD_STREAM);
         long entries;
         try {
-            entries = piped ? content.writeTo(new Checked()) : BackupFile.save(Path.of(file), content);
+            entries = piped ? content.writeTo(new Checked()) : AtomicFile.save(Path.of(file), content);
         } catch (FileSystemException e) {
             throw explained(e, "its folder does not exist");
         }

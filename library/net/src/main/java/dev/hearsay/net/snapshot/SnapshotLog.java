@@ -1,5 +1,6 @@
 package dev.hearsay.net.snapshot;
 
+import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -94,8 +94,7 @@ final class SnapshotLog implements AutoCloseable {
             unused = fresh;
             write(fresh, bytes, 0);
             fresh.force(true);
-            if (takesItsPlace()) {
-                Folders.sync(file);
+            if (AtomicFile.tryRename(next, file)) {
                 unused = channel;
                 channel = fresh;
                 if (lock != null) {
@@ -107,19 +106,6 @@ final class SnapshotLog implements AutoCloseable {
         } finally {
             closeQuietly(unused);
             Files.deleteIfExists(next);
-        }
-    }
-
-    /** Nothing can take the place of a file that is mounted by itself, as containers do with a single file. */
-    private boolean takesItsPlace() throws IOException {
-        try {
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            return true;
-        } catch (FileSystemException e) {
-            if (!Files.isRegularFile(file)) {
-                throw e;
-            }
-            return false;
         }
     }
 

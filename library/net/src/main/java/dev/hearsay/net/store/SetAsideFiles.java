@@ -2,7 +2,7 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.state.BackupFile;
+import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.state.BackupWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ public final class SetAsideFiles {
                 file = target;
             }
             entries.forEach(entry -> saved.put(entry.id(), entry));
-            BackupFile.save(target, out -> {
+            AtomicFile.save(target, out -> {
                 BackupWriter writer = new BackupWriter(out, System.currentTimeMillis());
                 for (Entry entry : saved.values()) {
                     writer.write(entry);

@@ -5,12 +5,12 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -140,8 +140,7 @@ final class StoreFiles {
             } else {
                 log.warn("state store {}: is written anew; as it was, it is kept as {}", file, aside);
             }
-            Files.move(fresh, file, StandardCopyOption.REPLACE_EXISTING);
-            Folders.sync(file);
+            AtomicFile.rename(fresh, file);
             return new Opened(new MvStoreFile(file, sync), kept);
         } catch (IOException e) {
             throw new HearsayException(

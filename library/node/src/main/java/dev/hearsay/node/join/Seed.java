@@ -1,6 +1,7 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.core.membership.IpText;
+import dev.hearsay.node.text.HostPort;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -46,55 +47,28 @@ public record Seed(String text, String host, int port) {
      * @throws IllegalArgumentException naming the seed, what is wrong with it, and the rule
      */
     public static Seed parse(String text, int defaultPort) {
-        String rest = text.substring(text.indexOf('/') + 1).strip();
-        if (rest.startsWith("[")) {
-            int end = rest.indexOf(']');
-            if (end < 0) {
-                throw bad(text, "has no ']'");
-            }
-            String tail = rest.substring(end + 1);
-            if (!tail.isEmpty() && !tail.startsWith(":")) {
-                throw bad(text, "has '" + tail + "' after the ']'");
-            }
-            String host = rest.substring(1, end);
-            return new Seed(text, ipv6(text, host), tail.isEmpty() ? defaultPort : port(text, tail.substring(1)));
+        HostPort address;
+        try {
+            address = HostPort.parse(text.substring(text.indexOf('/') + 1).strip(), defaultPort)
+                    .requireHost();
+        } catch (HostPort.BadPort e) {
+            throw badPort(text, e.written);
+        } catch (IllegalArgumentException e) {
+            throw bad(text, String.valueOf(e.getMessage()));
         }
-        int colon = rest.indexOf(':');
-        if (colon >= 0 && rest.indexOf(':', colon + 1) >= 0) {
-            return new Seed(text, ipv6(text, rest), defaultPort);
+        // A zone ("%eth0") means something on this machine only, and no message has room for it.
+        if (address.host().indexOf(':') >= 0 && IpText.parse(address.host()) == null) {
+            throw bad(text, "'" + address.host() + "' is not an IPv6 address");
         }
-        String host = colon < 0 ? rest : rest.substring(0, colon);
-        if (host.isEmpty()) {
-            throw bad(text, "has no host");
+        if (address.port() == 0) {
+            throw badPort(text, "0");
         }
-        if (host.chars().anyMatch(c -> c <= ' ' || c == ',' || c == '/' || c == '[' || c == ']')) {
-            throw bad(text, "has a character that no host name has");
-        }
-        return new Seed(text, host, colon < 0 ? defaultPort : port(text, rest.substring(colon + 1)));
+        return new Seed(text, address.host(), address.port());
     }
 
     /** The bytes of the address if the host is an IP literal, else null. */
     public byte @Nullable [] literal() {
         return IpText.parse(host);
-    }
-
-    private static String ipv6(String text, String host) {
-        // A zone ("%eth0") means something on this machine only, and no message has room for it.
-        if (host.indexOf(':') < 0 || IpText.parse(host) == null) {
-            throw bad(text, "'" + host + "' is not an IPv6 address");
-        }
-        return host;
-    }
-
-    private static int port(String text, String digits) {
-        int port = -1;
-        if (digits.length() <= 5 && digits.chars().allMatch(c -> c >= '0' && c <= '9') && !digits.isEmpty()) {
-            port = Integer.parseInt(digits);
-        }
-        if (port < 1 || port > 0xFFFF) {
-            throw bad(text, "port '" + digits + "' is out of range: must be 1 to 65535");
-        }
-        return port;
     }
 
     /** A seed has no address. The message is for a person. */
@@ -105,6 +79,10 @@ public record Seed(String text, String host, int port) {
         public Unresolved(Seed seed, String why) {
             super("cannot resolve '" + seed.host() + "': " + why, null, false, false);
         }
+    }
+
+    private static IllegalArgumentException badPort(String text, String port) {
+        return bad(text, "port '" + port + "' is out of range: must be 1 to 65535");
     }
 
     private static IllegalArgumentException bad(String text, String what) {

@@ -14,6 +14,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.file.AtomicFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -161,7 +162,7 @@ class BackupFormatTest {
         Path file = Files.writeString(folder.resolve("state.backup"), "good");
         assertThrows(
                 IOException.class,
-                () -> BackupFile.save(file, out -> {
+                () -> AtomicFile.save(file, out -> {
                     out.write(new byte[100]);
                     throw new IOException("No space left on device");
                 }));
@@ -175,7 +176,7 @@ class BackupFormatTest {
     void anExportThroughALinkReplacesItsTargetWithAPrivateFile(@TempDir Path folder) throws IOException {
         Path target = Files.writeString(folder.resolve("state.backup"), "old");
         Path link = Files.createSymbolicLink(folder.resolve("latest"), target);
-        BackupFile.save(link, out -> new BackupWriter(out, TAKEN).finish());
+        AtomicFile.save(link, out -> new BackupWriter(out, TAKEN).finish());
         assertTrue(Files.isSymbolicLink(link));
         assertEquals(List.of(), read(Files.readAllBytes(target)));
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(target)));

@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.report;
 
 import dev.hearsay.experiment.run.RunResult;
+import dev.hearsay.node.file.AtomicFile;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +108,7 @@ public final class ResultFolder {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(part))) {
                 file.getValue().write(result, out);
             }
-            Files.move(part, folder.resolve(file.getKey()), StandardCopyOption.REPLACE_EXISTING);
+            AtomicFile.rename(part, folder.resolve(file.getKey()));
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.hearsay.experiment.scenario;
 
+import dev.hearsay.node.text.Durations;
 import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -18,13 +18,11 @@ import java.util.stream.Collectors;
  * @param reader throws an {@link IllegalArgumentException} for what is not of that form; without a message, the rule says enough
  */
 record Quantity<T>(String rule, Function<String, T> reader) {
-    private static final Pattern AMOUNT = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(ns|us|µs|ms|s|min|m|h|d)");
     private static final Pattern RATE = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(bit|kbit|Mbit|Gbit|B|kB|MB|GB)/s");
     private static final Pattern SHARE = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(%?)");
     private static final Pattern PPM = Pattern.compile("(-?[0-9]+(?:\\.[0-9]+)?)\\s*(ppm|%)");
     private static final Pattern COUNT = Pattern.compile("[0-9][0-9_]*");
-    private static final BigDecimal LONGEST =
-            BigDecimal.valueOf(Duration.ofDays(365).toNanos());
+    private static final Duration LONGEST = Duration.ofDays(365);
 
     static final Quantity<String> TEXT = new Quantity<>("must be a text", text -> text);
 
@@ -121,35 +119,11 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     }
 
     private static Duration duration(String text) {
-        if (text.equals("0")) {
-            return Duration.ZERO;
-        }
-        Matcher matcher = AMOUNT.matcher(text);
-        BigDecimal nanos = BigDecimal.ZERO;
-        int end = 0;
-        while (matcher.find() && matcher.start() == end) {
-            nanos = nanos.add(new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit(matcher.group(2)))));
-            end = matcher.end();
-        }
-        if (end == 0 || end != text.length()) {
-            throw new IllegalArgumentException(DURATION.rule);
-        }
-        if (nanos.compareTo(LONGEST) > 0) {
+        Duration duration = Durations.read(text).orElseThrow(() -> new IllegalArgumentException(DURATION.rule));
+        if (duration.compareTo(LONGEST) > 0) {
             throw new IllegalArgumentException("must be at most 365d");
         }
-        return Duration.ofNanos(nanos.setScale(0, RoundingMode.HALF_UP).longValueExact());
-    }
-
-    private static long unit(String sign) {
-        return switch (sign) {
-            case "ns" -> 1;
-            case "us", "µs" -> 1_000;
-            case "ms" -> 1_000_000;
-            case "s" -> 1_000_000_000L;
-            case "m", "min" -> 60_000_000_000L;
-            case "h" -> 3_600_000_000_000L;
-            default -> 86_400_000_000_000L;
-        };
+        return duration;
     }
 
     private static double share(String text) {

@@ -2,11 +2,10 @@ package dev.hearsay.experiment.sweep;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.experiment.report.StableJson;
+import dev.hearsay.node.file.AtomicFile;
 import java.io.IOException;
-import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -66,11 +65,7 @@ final class SweepFolder {
         Path draft = file.resolveSibling(file.getFileName() + "." + UUID.randomUUID() + ".part");
         try {
             content.writeTo(draft);
-            try {
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            } catch (AtomicMoveNotSupportedException e) {
-                Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
-            }
+            AtomicFile.rename(draft, file);
         } catch (IOException e) {
             draft.toFile().delete();
             throw new SweepException("cannot write " + file + ": " + e);
