@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http;
 
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.RequestLimiter;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.web.Site;
@@ -93,7 +93,7 @@ final class Pages {
         if (leadsHere(uri)) {
             // Relative, so that it is right behind a proxy that has the agent below a path of its own.
             context.header("Location", root.substring(1));
-            Exchange.reply(context.res(), 302, Route.TEXT, new byte[0]);
+            Call.reply(context.res(), 302, Route.TEXT, new byte[0]);
             return;
         }
         String path = has(context) ? uri.substring(root.length()) : "..";

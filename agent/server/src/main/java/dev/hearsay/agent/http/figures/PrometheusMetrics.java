@@ -2,7 +2,7 @@ package dev.hearsay.agent.http.figures;
 
 import static io.javalin.http.HandlerType.GET;
 
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.HttpMeters;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
@@ -57,10 +57,10 @@ public final class PrometheusMetrics {
                 .answers("text/plain");
     }
 
-    private void show(Exchange exchange) throws IOException {
-        boolean open = exchange.accept().prefers("application/openmetrics-text", Route.TEXT);
+    private void show(Call call) throws IOException {
+        boolean open = call.accept().prefers("application/openmetrics-text", Route.TEXT);
         figures.refresh();
         String type = open ? OPEN_METRICS : TEXT;
-        exchange.reply(type, registry.scrape(type).getBytes(StandardCharsets.UTF_8));
+        call.reply(type, registry.scrape(type).getBytes(StandardCharsets.UTF_8));
     }
 }

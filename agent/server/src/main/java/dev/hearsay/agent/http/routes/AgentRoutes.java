@@ -11,7 +11,7 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
@@ -150,9 +150,9 @@ final class AgentRoutes {
                         .answers(200, LeftBody.class));
     }
 
-    private void agent(Exchange exchange) throws IOException {
+    private void agent(Call call) throws IOException {
         long started = ManagementFactory.getRuntimeMXBean().getStartTime();
-        exchange.reply(
+        call.reply(
                 200,
                 new AgentBody(
                         MemberBody.of(cluster.self()),
@@ -191,8 +191,8 @@ final class AgentRoutes {
         return new HostPort(told.host(), port).toString();
     }
 
-    private void health(Exchange exchange) throws IOException, Problem {
-        String check = exchange.parameter("check");
+    private void health(Call call) throws IOException, Problem {
+        String check = call.parameter("check");
         if (check != null && !check.equals("live") && !check.equals("ready")) {
             throw Problem.invalid("check", "must be live or ready");
         }
@@ -200,7 +200,7 @@ final class AgentRoutes {
         boolean live = probes.notLive().isEmpty();
         boolean ready = probes.notReady().isEmpty();
         boolean good = "live".equals(check) ? live : ready;
-        exchange.reply(
+        call.reply(
                 good ? 200 : 503,
                 new Health(
                         live,
@@ -219,30 +219,30 @@ final class AgentRoutes {
         return figures.get(name) instanceof String word ? word : "";
     }
 
-    private void tags(Exchange exchange) throws IOException, Problem {
-        TagsBody wanted = exchange.body(TagsBody.class);
+    private void tags(Call call) throws IOException, Problem {
+        TagsBody wanted = call.body(TagsBody.class);
         try {
-            exchange.await(cluster.tags(wanted.tags()));
+            call.await(cluster.tags(wanted.tags()));
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("tags", String.valueOf(e.getMessage()));
         }
-        exchange.reply(200, new TagsBody(new TreeMap<>(wanted.tags())));
+        call.reply(200, new TagsBody(new TreeMap<>(wanted.tags())));
     }
 
-    private void join(Exchange exchange) throws IOException, Problem {
-        JoinBody wanted = exchange.body(JoinBody.class);
+    private void join(Call call) throws IOException, Problem {
+        JoinBody wanted = call.body(JoinBody.class);
         if (wanted.seeds().isEmpty() || wanted.seeds().size() > MAX_SEEDS) {
             throw Problem.invalid("seeds", "must be 1 to " + MAX_SEEDS + " addresses");
         }
         LOG.info("joining: {} replay: {}", wanted.seeds(), wanted.replay());
         try {
-            JoinResult result = exchange.await(cluster.join(wanted.seeds(), wanted.replay()))
-                    .orThrow();
+            JoinResult result =
+                    call.await(cluster.join(wanted.seeds(), wanted.replay())).orThrow();
             LOG.info("joined: {} nodes", result.contacted());
             List<SeedBody> seeds = result.seeds().stream()
                     .map(s -> new SeedBody(s.seed(), s.address(), s.joined(), s.members(), s.error()))
                     .toList();
-            exchange.reply(200, new JoinedBody(result.contacted(), seeds));
+            call.reply(200, new JoinedBody(result.contacted(), seeds));
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("seeds", String.valueOf(e.getMessage()));
         } catch (JoinResult.JoinException e) {
@@ -251,14 +251,14 @@ final class AgentRoutes {
         }
     }
 
-    private void leave(Exchange exchange) throws IOException, Problem {
+    private void leave(Call call) throws IOException, Problem {
         LOG.info("Graceful leave triggered");
         CompletableFuture<Void> left = cluster.leave();
         // No limit here: the node hands over its writes as long as that makes progress.
         left.exceptionally(failure -> null).join();
-        exchange.await(left);
+        call.await(left);
         try {
-            exchange.reply(200, new LeftBody(true));
+            call.reply(200, new LeftBody(true));
         } finally {
             context.agent().exit();
         }

@@ -5,7 +5,7 @@ import static io.javalin.http.HandlerType.PUT;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.InvalidBackup;
@@ -50,41 +50,41 @@ final class BackupRoutes {
                         .answers(200, ImportedBody.class));
     }
 
-    private StateBackup backup(Exchange exchange) throws Problem {
-        return new StateExchange(cluster, exchange).state().backup();
+    private StateBackup backup(Call call) throws Problem {
+        return new StateCall(cluster, call).state().backup();
     }
 
-    private void export(Exchange exchange) throws Problem, IOException {
+    private void export(Call call) throws Problem, IOException {
         try {
-            backup(exchange).exportTo(exchange.replyStream(Route.BYTES));
+            backup(call).exportTo(call.replyStream(Route.BYTES));
         } catch (BackupNotNow e) {
             throw unavailable(e);
         }
     }
 
-    private void importFrom(Exchange exchange) throws Problem, IOException {
+    private void importFrom(Call call) throws Problem, IOException {
         Imported imported;
         try {
             // No time limit: a large import takes minutes, and the rate of the shared state guarantees progress.
-            imported = start(exchange).join();
+            imported = start(call).join();
         } catch (CompletionException e) {
             throw new Problem(
-                    500, "import_incomplete", String.valueOf(Exchange.refusal(e).getMessage()), null);
+                    500, "import_incomplete", String.valueOf(Call.refusal(e).getMessage()), null);
         }
-        exchange.reply(
+        call.reply(
                 200,
                 new ImportedBody(
                         imported.taken().toString(), imported.written(), imported.unchanged(), imported.expired()));
     }
 
-    private CompletableFuture<Imported> start(Exchange exchange) throws Problem {
-        String existing = exchange.parameter("existing");
+    private CompletableFuture<Imported> start(Call call) throws Problem {
+        String existing = call.parameter("existing");
         if (existing != null && !List.of("overwrite", "keep").contains(existing)) {
             throw Problem.invalid("existing", "must be overwrite or keep");
         }
         try {
-            return backup(exchange)
-                    .importFrom(exchange.bodyStream(), "keep".equals(existing) ? Existing.KEEP : Existing.OVERWRITE);
+            return backup(call)
+                    .importFrom(call.bodyStream(), "keep".equals(existing) ? Existing.KEEP : Existing.OVERWRITE);
         } catch (InvalidBackup e) {
             throw unchanged(400, "invalid_backup", e);
         } catch (IOException e) {

@@ -4,7 +4,7 @@ import static io.javalin.http.HandlerType.GET;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -74,8 +74,8 @@ final class CoordinateRoutes {
                         .answers(200, RttBody.class));
     }
 
-    private void coordinates(Exchange exchange) throws IOException, Problem {
-        Map<String, Coordinate> all = exchange.await(cluster.coordinates());
+    private void coordinates(Call call) throws IOException, Problem {
+        Map<String, Coordinate> all = call.await(cluster.coordinates());
         String self = cluster.self().name();
         Coordinate here = all.get(self);
         List<CoordinateBody> known = new ArrayList<>();
@@ -85,21 +85,21 @@ final class CoordinateRoutes {
                 known.add(CoordinateBody.of(member.name(), at, member.name().equals(self) ? null : here));
             }
         }
-        exchange.reply(200, new CoordinateList(known));
+        call.reply(200, new CoordinateList(known));
     }
 
-    private void rtt(Exchange exchange) throws IOException, Problem {
-        String from = Objects.requireNonNull(exchange.parameter("from"));
-        String to = Objects.requireNonNullElse(
-                exchange.parameter("to"), cluster.self().name());
+    private void rtt(Call call) throws IOException, Problem {
+        String from = Objects.requireNonNull(call.parameter("from"));
+        String to =
+                Objects.requireNonNullElse(call.parameter("to"), cluster.self().name());
         MemberRoutes.find(cluster, from, "from");
         MemberRoutes.find(cluster, to, "to");
-        Duration estimate = exchange.await(cluster.roundTrip(from, to))
+        Duration estimate = call.await(cluster.roundTrip(from, to))
                 .orElseThrow(() -> new Problem(
                         404,
                         "no_coordinate",
                         "no coordinate is known yet of one of '" + from + "' and '" + to + "'",
                         null));
-        exchange.reply(200, new RttBody(from, to, estimate.toNanos() / 1e9));
+        call.reply(200, new RttBody(from, to, estimate.toNanos() / 1e9));
     }
 }

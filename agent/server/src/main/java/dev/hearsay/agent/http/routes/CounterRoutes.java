@@ -8,8 +8,8 @@ import static io.javalin.http.HandlerType.PUT;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.routes.StateExchange.WrittenBody;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
@@ -69,30 +69,30 @@ final class CounterRoutes {
                         .answers(200, RegisterBody.class)
                         .answersRaw(),
                 Route.of(PUT, "/v1/state/registers/{name}", "Sets a register in place of what is known here", this::put)
-                        .takesValue(StateExchange.ValueBody.class)
+                        .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
                 Route.of(DELETE, "/v1/state/registers/{name}", "Empties a register of what is known here", this::delete)
                         .answers(200, WrittenBody.class));
     }
 
-    private void count(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void count(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String name = asked.name("name");
-        exchange.reply(200, new CounterBody(name, state.counter(name).value()));
+        call.reply(200, new CounterBody(name, state.counter(name).value()));
     }
 
-    private void add(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void add(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String name = asked.name("name");
-        CountBody body = exchange.body(CountBody.class);
-        long value = asked.await(state.counter(name).add(body.amount(), StateExchange.timeToLive(body.ttl())));
-        exchange.reply(200, new CounterBody(name, value));
+        CountBody body = call.body(CountBody.class);
+        long value = asked.await(state.counter(name).add(body.amount(), StateCall.timeToLive(body.ttl())));
+        call.reply(200, new CounterBody(name, value));
     }
 
-    private void get(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void get(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         Place at = asked.register("name");
         List<byte[]> values = asked.values(at);
         if (values.size() > 1 && asked.wantsRaw()) {
@@ -110,13 +110,13 @@ final class CounterRoutes {
         asked.reply(values.get(0), new RegisterBody(at.collection(), shown));
     }
 
-    private void put(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void put(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.put(asked.register("name"));
     }
 
-    private void delete(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void delete(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.remove(asked.register("name"));
     }
 }

@@ -5,7 +5,7 @@ import static io.javalin.http.HandlerType.POST;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import java.io.IOException;
@@ -42,10 +42,10 @@ final class EventRoutes {
                 .answers(202, EventTakenBody.class));
     }
 
-    private void fire(Exchange exchange) throws IOException, Problem {
-        EventBody wanted = exchange.body(EventBody.class);
+    private void fire(Call call) throws IOException, Problem {
+        EventBody wanted = call.body(EventBody.class);
         byte[] payload = JsonBytes.read("payload", wanted.payload(), wanted.payloadBase64());
-        exchange.await(cluster.event(wanted.name(), payload, wanted.coalesce()));
-        exchange.reply(202, new EventTakenBody(wanted.name(), payload.length));
+        call.await(cluster.event(wanted.name(), payload, wanted.coalesce()));
+        call.reply(202, new EventTakenBody(wanted.name(), payload.length));
     }
 }

@@ -6,7 +6,7 @@ import dev.hearsay.agent.http.figures.FigureSample;
 import dev.hearsay.agent.http.figures.FigureSampler;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import java.io.IOException;
 import java.util.List;
@@ -42,9 +42,9 @@ final class FigureRoutes {
                 .answers(200, FigureList.class));
     }
 
-    private void figures(Exchange exchange) throws IOException, Problem {
-        int limit = exchange.number("limit", FigureSampler.KEPT, 1, FigureSampler.KEPT);
-        exchange.reply(
+    private void figures(Call call) throws IOException, Problem {
+        int limit = call.number("limit", FigureSampler.KEPT, 1, FigureSampler.KEPT);
+        call.reply(
                 200,
                 new FigureList(
                         FigureSampler.INTERVAL_SECONDS,

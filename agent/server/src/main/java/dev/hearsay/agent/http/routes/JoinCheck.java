@@ -27,11 +27,11 @@ public final class JoinCheck {
 
     private static void apply(Route route, RunningAgent agent) {
         if (NEEDS_CLUSTER.matcher(route.method().name() + " " + route.path()).matches()) {
-            route.guarded(exchange -> require(agent));
+            route.guarded(call -> require(agent));
         } else if (route.path().equals("/v1/stream")) {
-            route.guarded(exchange -> {
+            route.guarded(call -> {
                 List<FeedKind> kinds =
-                        exchange.parameters("kind").stream().map(FeedKind::find).toList();
+                        call.parameters("kind").stream().map(FeedKind::find).toList();
                 if (kinds.contains(FeedKind.STATE) || kinds.contains(FeedKind.SERVICE)) {
                     require(agent);
                 }

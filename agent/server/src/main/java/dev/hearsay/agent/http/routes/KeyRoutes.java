@@ -4,7 +4,7 @@ import static io.javalin.http.HandlerType.GET;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.KeyResult;
@@ -50,11 +50,11 @@ final class KeyRoutes {
                 .answers(200, KeyList.class));
     }
 
-    private void list(Exchange exchange) throws IOException, Problem {
+    private void list(Call call) throws IOException, Problem {
         if (cluster.wire().keyring() == null) {
             throw new Problem(409, "not_encrypted", "this agent has no keyring: nothing is encrypted", null);
         }
-        KeyResult result = exchange.await(cluster.keys().list());
+        KeyResult result = call.await(cluster.keys().list());
         Set<String> all = new TreeSet<>(result.keys().keySet());
         all.addAll(result.primaryKeys().keySet());
         List<KeyBody> keys = all.stream()
@@ -64,7 +64,7 @@ final class KeyRoutes {
                         result.primaryKeys().getOrDefault(key, 0)))
                 .sorted((a, b) -> b.members() - a.members())
                 .toList();
-        exchange.reply(200, new KeyList(result.members(), result.answered(), result.errors(), result.messages(), keys));
+        call.reply(200, new KeyList(result.members(), result.answered(), result.errors(), result.messages(), keys));
     }
 
     static String fingerprint(String key) {

@@ -6,8 +6,8 @@ import static io.javalin.http.HandlerType.PUT;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.routes.StateExchange.WrittenBody;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
@@ -49,38 +49,38 @@ final class MapRoutes {
                         .answers(200, EntryBody.class)
                         .answersRaw(),
                 Route.of(PUT, "/v1/state/maps/{map}/{key}", "Gives a key of a map a value", this::put)
-                        .takesValue(StateExchange.ValueBody.class)
+                        .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
                 Route.of(DELETE, "/v1/state/maps/{map}/{key}", "Takes a key out of a map", this::delete)
                         .answers(200, WrittenBody.class));
     }
 
-    private void all(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void all(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String map = asked.name("map");
-        StatePage page = StatePage.read(state.snapshot(), StateType.MAP, map, exchange);
-        exchange.reply(200, new MapBody(map, state.map(map, Codec.BYTES).size(), EntryBody.of(page), page.next()));
+        StatePage page = StatePage.read(state.snapshot(), StateType.MAP, map, call);
+        call.reply(200, new MapBody(map, state.map(map, Codec.BYTES).size(), EntryBody.of(page), page.next()));
     }
 
-    private void get(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void get(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         Place at = key(asked);
         byte[] value = asked.values(at).get(0);
         asked.reply(value, EntryBody.of(at.key(), Bytes.of(value)));
     }
 
-    private void put(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void put(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.put(key(asked));
     }
 
-    private void delete(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void delete(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.remove(key(asked));
     }
 
-    private static Place key(StateExchange asked) throws Problem {
+    private static Place key(StateCall asked) throws Problem {
         return asked.place(StateType.MAP, "map", "key");
     }
 }

@@ -9,7 +9,7 @@ import dev.hearsay.agent.http.figures.MemberHistory;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -102,17 +102,17 @@ final class MemberRoutes {
                         .answers(200, SuspicionList.class));
     }
 
-    private void members(Exchange exchange) throws IOException, Problem {
+    private void members(Call call) throws IOException, Problem {
         List<ClusterMember> all = cluster.members();
-        Predicate<ClusterMember> filter = status(exchange.parameters("status"))
-                .and(name(exchange.parameter("name")))
-                .and(tags(exchange.parameters("tag")));
-        int limit = exchange.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
+        Predicate<ClusterMember> filter = status(call.parameters("status"))
+                .and(name(call.parameter("name")))
+                .and(tags(call.parameters("tag")));
+        int limit = call.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
         List<ClusterMember> matching = all.stream()
                 .filter(filter)
-                .sorted(order(exchange.parameter("sort")))
+                .sorted(order(call.parameter("sort")))
                 .toList();
-        exchange.reply(
+        call.reply(
                 200,
                 new MemberList(
                         all.size(),
@@ -120,33 +120,33 @@ final class MemberRoutes {
                         matching.stream().limit(limit).map(MemberBody::of).toList()));
     }
 
-    private void member(Exchange exchange) throws IOException, Problem {
-        exchange.reply(200, MemberBody.of(find(cluster, exchange.path("name"), "name")));
+    private void member(Call call) throws IOException, Problem {
+        call.reply(200, MemberBody.of(find(cluster, call.path("name"), "name")));
     }
 
-    private void forceLeave(Exchange exchange) throws IOException, Problem {
-        String name = exchange.path("name");
-        ForceLeaveBody wanted = exchange.body(ForceLeaveBody.class);
+    private void forceLeave(Call call) throws IOException, Problem {
+        String name = call.path("name");
+        ForceLeaveBody wanted = call.body(ForceLeaveBody.class);
         LOG.info("Force leaving node: {}{}", name, wanted.prune() ? " (prune)" : "");
-        exchange.reply(200, new ForceLeftBody(exchange.await(cluster.forceLeave(name, wanted.prune()))));
+        call.reply(200, new ForceLeftBody(call.await(cluster.forceLeave(name, wanted.prune()))));
     }
 
-    private void history(Exchange exchange) throws IOException, Problem {
-        String name = exchange.path("name");
+    private void history(Call call) throws IOException, Problem {
+        String name = call.path("name");
         MemberHistory.HistoryBody past = history.of(name);
         if (past.entries().isEmpty()) {
             find(cluster, name, "name");
         }
-        exchange.reply(200, past);
+        call.reply(200, past);
     }
 
-    private void suspicions(Exchange exchange) throws IOException, Problem {
-        List<SuspicionBody> all = exchange.await(cluster.suspicions()).stream()
+    private void suspicions(Call call) throws IOException, Problem {
+        List<SuspicionBody> all = call.await(cluster.suspicions()).stream()
                 .map(each -> new SuspicionBody(
                         each.member(), each.accusers(), each.ageNanos() / 1e9, each.leftNanos() / 1e9))
                 .sorted(Comparator.comparing(SuspicionBody::name))
                 .toList();
-        exchange.reply(200, new SuspicionList(all));
+        call.reply(200, new SuspicionList(all));
     }
 
     /**

@@ -31,7 +31,7 @@ final class OpenApi {
                         GET,
                         "/v1/openapi.json",
                         "This document",
-                        exchange -> exchange.reply("application/json", Json.bytes(document(routes))))
+                        call -> call.reply("application/json", Json.bytes(document(routes))))
                 .answers("application/json");
     }
 

@@ -5,7 +5,7 @@ import static io.javalin.http.HandlerType.GET;
 import dev.hearsay.agent.PartitionOption;
 import dev.hearsay.agent.http.json.PartitionsBody;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.partition.PartitionMap;
@@ -40,9 +40,9 @@ final class PartitionRoutes {
                 .answers(200, PartitionsBody.class));
     }
 
-    private void partitions(Exchange exchange) throws IOException, Problem {
-        boolean detailed = detailed(exchange.parameter("detailed"));
-        exchange.reply(200, PartitionsBody.of(map(settings(exchange)), exchange.parameters("key"), detailed));
+    private void partitions(Call call) throws IOException, Problem {
+        boolean detailed = detailed(call.parameter("detailed"));
+        call.reply(200, PartitionsBody.of(map(settings(call)), call.parameters("key"), detailed));
     }
 
     private PartitionMap map(PartitionSettings settings) {
@@ -61,10 +61,10 @@ final class PartitionRoutes {
         return Boolean.parseBoolean(text);
     }
 
-    private static PartitionSettings settings(Exchange exchange) throws Problem {
+    private static PartitionSettings settings(Call call) throws Problem {
         PartitionSettings settings = PartitionSettings.DEFAULT;
         for (PartitionOption option : PartitionOption.values()) {
-            for (String text : exchange.parameters(option.parameter())) {
+            for (String text : call.parameters(option.parameter())) {
                 try {
                     settings = option.set(settings, text);
                 } catch (IllegalArgumentException e) {

@@ -3,7 +3,7 @@ package dev.hearsay.agent.http.routes;
 import static io.javalin.http.HandlerType.GET;
 
 import dev.hearsay.agent.http.json.Field;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -45,14 +45,14 @@ public final class ProbeRoutes {
     /** What they answer. */
     public List<Route> routes() {
         return List.of(
-                Route.of(GET, "/livez", "Whether the node's loop turns", exchange -> answer(exchange, notLive()))
+                Route.of(GET, "/livez", "Whether the node's loop turns", call -> answer(call, notLive()))
                         .open()
                         .answersWhether(Probed.class),
                 Route.of(
                                 GET,
                                 "/readyz",
                                 "Whether the agent has caught up with its cluster, or has waited long enough, and is not about to end",
-                                exchange -> answer(exchange, notReady()))
+                                call -> answer(call, notReady()))
                         .open()
                         .answersWhether(Probed.class));
     }
@@ -68,7 +68,7 @@ public final class ProbeRoutes {
         } catch (TimeoutException e) {
             return "the node's loop has not answered within " + PATIENCE.toMillis() + " ms";
         } catch (ExecutionException e) {
-            return "the node's loop cannot answer: " + Exchange.refusal(e).getMessage();
+            return "the node's loop cannot answer: " + Call.refusal(e).getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the agent is shutting down";
@@ -95,13 +95,13 @@ public final class ProbeRoutes {
         return asked;
     }
 
-    private static void answer(Exchange exchange, String whyNot) throws IOException {
+    private static void answer(Call call, String whyNot) throws IOException {
         int status = whyNot.isEmpty() ? 200 : 503;
-        if (exchange.accept().prefers(Route.JSON, Route.TEXT)) {
-            exchange.reply(status, new Probed(whyNot.isEmpty(), whyNot));
+        if (call.accept().prefers(Route.JSON, Route.TEXT)) {
+            call.reply(status, new Probed(whyNot.isEmpty(), whyNot));
         } else {
             String text = (whyNot.isEmpty() ? "ok" : whyNot) + "\n";
-            Exchange.reply(exchange.response(), status, Route.TEXT, text.getBytes(StandardCharsets.UTF_8));
+            Call.reply(call.response(), status, Route.TEXT, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 }

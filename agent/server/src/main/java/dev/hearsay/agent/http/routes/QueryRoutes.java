@@ -6,7 +6,7 @@ import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.http.stream.Feed;
 import dev.hearsay.api.QueryListener;
@@ -104,11 +104,10 @@ final class QueryRoutes {
                 .answers(Route.EVENT_STREAM));
     }
 
-    private void ask(Exchange exchange) throws IOException, Problem, InterruptedException {
-        QueryRequest request = request(exchange.body(QueryBody.class));
-        if (!exchange.wantsStream()) {
-            exchange.reply(
-                    200, QueryResultBody.of(exchange.await(context.cluster().query(request))));
+    private void ask(Call call) throws IOException, Problem, InterruptedException {
+        QueryRequest request = request(call.body(QueryBody.class));
+        if (!call.wantsStream()) {
+            call.reply(200, QueryResultBody.of(call.await(context.cluster().query(request))));
             return;
         }
         Feed feed = new Feed("answer");
@@ -124,19 +123,19 @@ final class QueryRoutes {
             }
         });
         if (outcome.isCompletedExceptionally()) {
-            exchange.await(outcome);
+            call.await(outcome);
         }
         var unused = outcome.handle((result, failure) -> {
             if (failure == null) {
                 feed.publish("done", QueryResultBody.of(result));
             } else {
-                feed.publish("error", Exchange.refusal(failure).body());
+                feed.publish("error", Call.refusal(failure).body());
             }
             feed.end();
             return feed;
         });
         try {
-            context.streams().run(exchange, feed, any -> true, 0, null);
+            context.streams().run(call, feed, any -> true, 0, null);
         } finally {
             // The client is gone, or could not be served: nobody waits for the rest.
             outcome.cancel(false);

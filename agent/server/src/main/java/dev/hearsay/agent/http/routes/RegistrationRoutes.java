@@ -7,8 +7,8 @@ import static io.javalin.http.HandlerType.PUT;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.routes.StateExchange.WrittenBody;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
@@ -74,44 +74,43 @@ final class RegistrationRoutes {
                         .answers(200, WrittenBody.class));
     }
 
-    private void register(Exchange exchange) throws IOException, Problem {
-        Registration registration = exchange.body(ServiceDefinitionBody.class).registration();
-        StateExchange state = new StateExchange(cluster, exchange);
+    private void register(Call call) throws IOException, Problem {
+        Registration registration = call.body(ServiceDefinitionBody.class).registration();
+        StateCall state = new StateCall(cluster, call);
         state.awaitServices(state.services().register(registration));
         List<String> checks = registration.checks().stream().map(Check::id).toList();
-        exchange.reply(200, new RegisteredBody(registration.service().id(), checks));
+        call.reply(200, new RegisteredBody(registration.service().id(), checks));
     }
 
-    private void deregister(Exchange exchange) throws IOException, Problem {
-        String id = exchange.path("id");
-        StateExchange state = new StateExchange(cluster, exchange);
+    private void deregister(Call call) throws IOException, Problem {
+        String id = call.path("id");
+        StateCall state = new StateCall(cluster, call);
         if (!state.awaitServices(state.services().deregister(id))) {
             throw new Problem(404, "not_found", "this agent has no service with the id '" + id + "'", null);
         }
-        exchange.reply(200, new WrittenBody(true));
+        call.reply(200, new WrittenBody(true));
     }
 
-    private void report(Exchange exchange) throws IOException, Problem {
-        ReportBody report = exchange.body(ReportBody.class);
+    private void report(Call call) throws IOException, Problem {
+        ReportBody report = call.body(ReportBody.class);
         HealthStatus status = ServiceRoutes.status(report.status());
         String output = Objects.requireNonNullElse(report.output(), "");
-        change(exchange, services -> services.report(exchange.path("id"), status, output));
+        change(call, services -> services.report(call.path("id"), status, output));
     }
 
-    private void beginMaintenance(Exchange exchange, String serviceId) throws IOException, Problem {
+    private void beginMaintenance(Call call, String serviceId) throws IOException, Problem {
         String reason =
-                Objects.requireNonNullElse(exchange.body(MaintenanceBody.class).reason(), "");
-        change(exchange, services -> services.beginMaintenance(serviceId, reason));
+                Objects.requireNonNullElse(call.body(MaintenanceBody.class).reason(), "");
+        change(call, services -> services.beginMaintenance(serviceId, reason));
     }
 
-    private void endMaintenance(Exchange exchange, String serviceId) throws IOException, Problem {
-        change(exchange, services -> services.endMaintenance(serviceId));
+    private void endMaintenance(Call call, String serviceId) throws IOException, Problem {
+        change(call, services -> services.endMaintenance(serviceId));
     }
 
-    private void change(Exchange exchange, Function<Services, CompletableFuture<Void>> change)
-            throws IOException, Problem {
-        StateExchange state = new StateExchange(cluster, exchange);
+    private void change(Call call, Function<Services, CompletableFuture<Void>> change) throws IOException, Problem {
+        StateCall state = new StateCall(cluster, call);
         state.awaitServices(change.apply(state.services()));
-        exchange.reply(200, new WrittenBody(true));
+        call.reply(200, new WrittenBody(true));
     }
 }

@@ -3,7 +3,7 @@ package dev.hearsay.agent.http.routes;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.service.DefinitionException;
 import dev.hearsay.agent.service.ServiceDefinitions;
 import dev.hearsay.api.service.Registration;
@@ -89,7 +89,7 @@ record ServiceDefinitionBody(
         } catch (DefinitionException e) {
             // This interface writes checks[0].ttl as checks/0/ttl.
             String field = e.field().replace("]", "").replaceAll("[.\\[]", "/");
-            throw field.isEmpty() ? Exchange.refusal(e) : Problem.invalid(field, e.rule());
+            throw field.isEmpty() ? Call.refusal(e) : Problem.invalid(field, e.rule());
         }
     }
 }

@@ -6,7 +6,7 @@ import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.InstanceBody;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
@@ -100,9 +100,9 @@ final class ServiceRoutes {
                 .repeated("member", "the name of the instance's member; any of those given");
     }
 
-    private void services(Exchange exchange) throws IOException, Problem {
-        Services services = new StateExchange(cluster, exchange).services();
-        Predicate<ServiceInstance> filter = filter(exchange);
+    private void services(Call call) throws IOException, Problem {
+        Services services = new StateCall(cluster, call).services();
+        Predicate<ServiceInstance> filter = filter(call);
         List<String> names = services.names();
         List<ServiceSummary> summaries = new ArrayList<>();
         for (String name : names) {
@@ -112,65 +112,64 @@ final class ServiceRoutes {
                 summaries.add(ServiceSummary.of(name, matching));
             }
         }
-        exchange.reply(200, new ServiceList(names.size(), summaries));
+        call.reply(200, new ServiceList(names.size(), summaries));
     }
 
-    private void service(Exchange exchange) throws IOException, Problem {
-        String name = exchange.path("name");
-        List<ServiceInstance> all =
-                new StateExchange(cluster, exchange).services().allInstances(name);
+    private void service(Call call) throws IOException, Problem {
+        String name = call.path("name");
+        List<ServiceInstance> all = new StateCall(cluster, call).services().allInstances(name);
         if (all.isEmpty()) {
             throw new Problem(404, "no_such_service", "no member offers a service named '" + name + "'", "name");
         }
-        reply(exchange, all);
+        reply(call, all);
     }
 
-    private void instances(Exchange exchange) throws IOException, Problem {
-        reply(exchange, requested(exchange));
+    private void instances(Call call) throws IOException, Problem {
+        reply(call, requested(call));
     }
 
-    private void targets(Exchange exchange) throws IOException, Problem {
+    private void targets(Call call) throws IOException, Problem {
         if (!agent.hasCatalog()) {
             // Prometheus keeps its targets after an error, and drops them after an empty list.
             throw new Problem(503, "unavailable", "the agent is still joining: try again", null);
         }
-        List<TargetGroup> groups = requested(exchange).stream()
-                .filter(filter(exchange))
+        List<TargetGroup> groups = requested(call).stream()
+                .filter(filter(call))
                 .filter(instance -> instance.port() != 0)
                 .map(TargetGroup::of)
                 .toList();
-        exchange.reply(Route.JSON, Json.bytes(groups));
+        call.reply(Route.JSON, Json.bytes(groups));
     }
 
-    private List<ServiceInstance> requested(Exchange exchange) throws Problem {
-        Services services = new StateExchange(cluster, exchange).services();
+    private List<ServiceInstance> requested(Call call) throws Problem {
+        Services services = new StateCall(cluster, call).services();
         return services.names().stream()
-                .filter(serviceNames(exchange))
+                .filter(serviceNames(call))
                 .flatMap(name -> services.allInstances(name).stream())
                 .toList();
     }
 
     /** Tests names against the parameter {@code service}. */
-    static Predicate<String> serviceNames(Exchange exchange) {
-        List<String> wanted = exchange.parameters("service");
+    static Predicate<String> serviceNames(Call call) {
+        List<String> wanted = call.parameters("service");
         return name -> wanted.isEmpty() || containsIgnoreCase(wanted, name);
     }
 
-    private static void reply(Exchange exchange, List<ServiceInstance> all) throws IOException, Problem {
-        int limit = exchange.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
-        List<ServiceInstance> matching = all.stream().filter(filter(exchange)).toList();
+    private static void reply(Call call, List<ServiceInstance> all) throws IOException, Problem {
+        int limit = call.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
+        List<ServiceInstance> matching = all.stream().filter(filter(call)).toList();
         List<InstanceBody> shown =
                 matching.stream().limit(limit).map(InstanceBody::of).toList();
-        exchange.reply(200, new InstanceList(all.size(), matching.size(), shown));
+        call.reply(200, new InstanceList(all.size(), matching.size(), shown));
     }
 
-    private static Predicate<ServiceInstance> filter(Exchange exchange) throws Problem {
+    private static Predicate<ServiceInstance> filter(Call call) throws Problem {
         Set<HealthStatus> statuses = EnumSet.noneOf(HealthStatus.class);
-        for (String word : exchange.parameters("status")) {
+        for (String word : call.parameters("status")) {
             statuses.add(status(word));
         }
-        List<String> tags = exchange.parameters("tag");
-        List<String> members = exchange.parameters("member");
+        List<String> tags = call.parameters("tag");
+        List<String> members = call.parameters("member");
         return instance -> (statuses.isEmpty() || statuses.contains(instance.status()))
                 && (members.isEmpty() || members.contains(instance.member()))
                 && tags.stream()

@@ -8,8 +8,8 @@ import static io.javalin.http.HandlerType.PUT;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.routes.StateExchange.WrittenBody;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
@@ -92,45 +92,45 @@ final class SetRoutes {
                         .answers(200, WrittenBody.class));
     }
 
-    private void all(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void all(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         State state = asked.state();
         String set = asked.name("set");
-        StatePage page = StatePage.read(state.snapshot(), StateType.SET, set, exchange);
+        StatePage page = StatePage.read(state.snapshot(), StateType.SET, set, call);
         List<ElementBody> elements =
                 page.items().stream().map(item -> ElementBody.of(item.key())).toList();
-        exchange.reply(200, new SetBody(set, state.set(set, Codec.BYTES).size(), elements, page.next()));
+        call.reply(200, new SetBody(set, state.set(set, Codec.BYTES).size(), elements, page.next()));
     }
 
-    private void get(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void get(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         byte[] element = asked.values(element(asked)).get(0);
-        exchange.reply(200, ElementBody.of(Bytes.of(element)));
+        call.reply(200, ElementBody.of(Bytes.of(element)));
     }
 
-    private void put(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
-        asked.add(element(asked), exchange.parameter("ttl"));
+    private void put(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
+        asked.add(element(asked), call.parameter("ttl"));
     }
 
-    private void addAny(Exchange exchange) throws Problem, IOException {
-        AddElement body = exchange.body(AddElement.class);
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void addAny(Call call) throws Problem, IOException {
+        AddElement body = call.body(AddElement.class);
+        StateCall asked = new StateCall(cluster, call);
         asked.add(asked.element(body.element(), body.elementBase64()), body.ttl());
     }
 
-    private void delete(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void delete(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.remove(element(asked));
     }
 
-    private void removeAny(Exchange exchange) throws Problem, IOException {
-        RemoveElement body = exchange.body(RemoveElement.class);
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void removeAny(Call call) throws Problem, IOException {
+        RemoveElement body = call.body(RemoveElement.class);
+        StateCall asked = new StateCall(cluster, call);
         asked.remove(asked.element(body.element(), body.elementBase64()));
     }
 
-    private static Place element(StateExchange asked) throws Problem {
+    private static Place element(StateCall asked) throws Problem {
         return asked.place(StateType.SET, "set", "element");
     }
 }

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
@@ -24,11 +24,11 @@ record StatePage(List<StateView.Item> items, @Nullable String next) {
     private static final int CHUNK = 64;
 
     /** Reads the part that the parameters {@code prefix}, {@code limit} and {@code cursor} ask for. */
-    static StatePage read(StateView view, StateType type, String collection, Exchange exchange) throws Problem {
-        int limit = exchange.number("limit", StateExchange.KEYS, 1, StateExchange.MOST_KEYS);
-        String begin = exchange.parameter("prefix");
+    static StatePage read(StateView view, StateType type, String collection, Call call) throws Problem {
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
+        String begin = call.parameter("prefix");
         Bytes prefix = begin == null ? Bytes.EMPTY : Bytes.of(begin.getBytes(StandardCharsets.UTF_8));
-        Bytes after = cursor(exchange.parameter("cursor"));
+        Bytes after = cursor(call.parameter("cursor"));
         List<StateView.Item> items = new ArrayList<>();
         long bytes = 0;
         while (items.size() <= limit && bytes <= MOST_BYTES) {

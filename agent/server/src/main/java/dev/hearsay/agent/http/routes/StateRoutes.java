@@ -7,8 +7,8 @@ import static io.javalin.http.HandlerType.PUT;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.routes.StateExchange.WrittenBody;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.api.Cluster;
@@ -126,7 +126,7 @@ final class StateRoutes {
                         .parameter("cursor", "'next' of the answer before")
                         .answers(200, FactsBody.class),
                 Route.of(PUT, "/v1/state/facts/{name}", "Tells something of this agent under that key", this::put)
-                        .takesValue(StateExchange.ValueBody.class)
+                        .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
                 Route.of(
                                 DELETE,
@@ -136,9 +136,9 @@ final class StateRoutes {
                         .answers(200, WrittenBody.class));
     }
 
-    private void state(Exchange exchange) throws Problem, IOException {
-        State state = new StateExchange(cluster, exchange).state();
-        int limit = exchange.number("limit", StateExchange.KEYS, 1, StateExchange.MOST_KEYS);
+    private void state(Call call) throws Problem, IOException {
+        State state = new StateCall(cluster, call).state();
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
         StateView view = state.snapshot();
         List<TypeBody> types = new ArrayList<>();
         for (StateType type : StateType.values()) {
@@ -152,7 +152,7 @@ final class StateRoutes {
                             .toList()));
         }
         StateConfig config = state.config();
-        exchange.reply(
+        call.reply(
                 200,
                 new StateBody(
                         types,
@@ -166,8 +166,8 @@ final class StateRoutes {
                                 config.maxBacklogBytes())));
     }
 
-    private void quarantine(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void quarantine(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         List<QuarantinedBody> entries = asked.await(asked.state().quarantine()).stream()
                 .map(each -> new QuarantinedBody(
                         each.type(),
@@ -177,13 +177,13 @@ final class StateRoutes {
                         each.written().toString(),
                         each.reason()))
                 .toList();
-        exchange.reply(200, new QuarantineBody(entries));
+        call.reply(200, new QuarantineBody(entries));
     }
 
-    private void members(Exchange exchange) throws Problem, IOException {
-        StateView view = new StateExchange(cluster, exchange).state().snapshot();
-        int limit = exchange.number("limit", StateExchange.KEYS, 1, StateExchange.MOST_KEYS);
-        String cursor = exchange.parameter("cursor");
+    private void members(Call call) throws Problem, IOException {
+        StateView view = new StateCall(cluster, call).state().snapshot();
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
+        String cursor = call.parameter("cursor");
         SortedSet<String> names = view.names(StateType.FACT);
         // Behind a name there is nothing before the same name with a zero.
         Iterator<String> rest = (cursor == null ? names : names.tailSet(cursor + '\0')).iterator();
@@ -193,28 +193,28 @@ final class StateRoutes {
             last = rest.next();
             members.add(new CollectionBody(last, view.facts(last).size()));
         }
-        exchange.reply(200, new FactMembers(members, rest.hasNext() ? last : null));
+        call.reply(200, new FactMembers(members, rest.hasNext() ? last : null));
     }
 
-    private void facts(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void facts(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         StateView view = asked.state().snapshot();
         String member = asked.name("name");
         if (view.page(StateType.FACT, member, Bytes.EMPTY, null, 1).isEmpty()
                 && cluster.member(member).isEmpty()) {
             throw new Problem(404, "not_found", "there is no member '" + member + "', and no fact of it", null);
         }
-        StatePage page = StatePage.read(view, StateType.FACT, member, exchange);
-        exchange.reply(200, new FactsBody(member, EntryBody.of(page), page.next()));
+        StatePage page = StatePage.read(view, StateType.FACT, member, call);
+        call.reply(200, new FactsBody(member, EntryBody.of(page), page.next()));
     }
 
-    private void put(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void put(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.put(asked.ownFact("name"));
     }
 
-    private void delete(Exchange exchange) throws Problem, IOException {
-        StateExchange asked = new StateExchange(cluster, exchange);
+    private void delete(Call call) throws Problem, IOException {
+        StateCall asked = new StateCall(cluster, call);
         asked.remove(asked.ownFact("name"));
     }
 }

@@ -3,7 +3,7 @@ package dev.hearsay.agent.http.routes;
 import static io.javalin.http.HandlerType.GET;
 
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.http.stream.Feed;
 import dev.hearsay.agent.http.stream.FeedKind;
@@ -37,9 +37,9 @@ final class StreamRoutes {
                 .answers(Route.EVENT_STREAM));
     }
 
-    private void stream(Exchange exchange) throws Problem, InterruptedException {
+    private void stream(Call call) throws Problem, InterruptedException {
         Set<FeedKind> wanted = EnumSet.noneOf(FeedKind.class);
-        for (String name : exchange.parameters("kind")) {
+        for (String name : call.parameters("kind")) {
             FeedKind kind = FeedKind.find(name);
             if (kind == null) {
                 throw Problem.invalid("kind", "must be one of " + FeedKind.all() + ", not '" + name + "'");
@@ -52,44 +52,43 @@ final class StreamRoutes {
                         "kind", kind.text() + " goes alone: it is a sequence of its own, with ids of its own");
             }
         }
-        if (!wanted.contains(FeedKind.SERVICE)
-                && !exchange.parameters("service").isEmpty()) {
+        if (!wanted.contains(FeedKind.SERVICE) && !call.parameters("service").isEmpty()) {
             throw Problem.invalid("service", "goes with kind=service only");
         }
         if (wanted.contains(FeedKind.STATE)) {
-            streamState(exchange);
+            streamState(call);
             return;
         }
         for (String filter : List.of("type", "collection")) {
-            if (!exchange.parameters(filter).isEmpty()) {
+            if (!call.parameters(filter).isEmpty()) {
                 throw Problem.invalid(filter, "goes with kind=state only");
             }
         }
         if (wanted.contains(FeedKind.SERVICE)) {
-            streamServices(exchange);
+            streamServices(call);
             return;
         }
         if (wanted.contains(FeedKind.FIGURES)) {
-            run(exchange, context.figureFeed(), entry -> true);
+            run(call, context.figureFeed(), entry -> true);
             return;
         }
         Set<FeedKind> told = wanted.isEmpty() ? EnumSet.complementOf(EnumSet.copyOf(FeedKind.ALONE)) : wanted;
         List<String> names = told.stream().map(FeedKind::text).toList();
-        run(exchange, context.feed(), entry -> names.contains(entry.kind()));
+        run(call, context.feed(), entry -> names.contains(entry.kind()));
     }
 
-    private void streamState(Exchange exchange) throws Problem, InterruptedException {
+    private void streamState(Call call) throws Problem, InterruptedException {
         List<String> known =
                 Arrays.stream(StateType.values()).map(StateType::text).toList();
-        List<String> types = exchange.parameters("type");
+        List<String> types = call.parameters("type");
         for (String type : types) {
             if (!known.contains(type)) {
                 throw Problem.invalid("type", "must be one of " + String.join(", ", known) + ", not '" + type + "'");
             }
         }
-        List<String> collections = exchange.parameters("collection");
-        Feed feed = context.stateFeed().open(new StateExchange(context.cluster(), exchange).state());
-        run(exchange, feed, entry -> {
+        List<String> collections = call.parameters("collection");
+        Feed feed = context.stateFeed().open(new StateCall(context.cluster(), call).state());
+        run(call, feed, entry -> {
             String[] about = entry.about().split("/", 2);
             return !entry.kind().equals(FeedKind.STATE.text())
                     || ((types.isEmpty() || types.contains(about[0]))
@@ -97,13 +96,13 @@ final class StreamRoutes {
         });
     }
 
-    private void streamServices(Exchange exchange) throws Problem, InterruptedException {
-        Predicate<String> wanted = ServiceRoutes.serviceNames(exchange);
-        Feed feed = context.serviceFeed().open(new StateExchange(context.cluster(), exchange).services());
-        run(exchange, feed, entry -> wanted.test(entry.about()));
+    private void streamServices(Call call) throws Problem, InterruptedException {
+        Predicate<String> wanted = ServiceRoutes.serviceNames(call);
+        Feed feed = context.serviceFeed().open(new StateCall(context.cluster(), call).services());
+        run(call, feed, entry -> wanted.test(entry.about()));
     }
 
-    private void run(Exchange exchange, Feed feed, Predicate<Feed.Entry> wanted) throws Problem, InterruptedException {
-        context.streams().run(exchange, feed, wanted, feed.newest(), exchange.header("Last-Event-ID"));
+    private void run(Call call, Feed feed, Predicate<Feed.Entry> wanted) throws Problem, InterruptedException {
+        context.streams().run(call, feed, wanted, feed.newest(), call.header("Last-Event-ID"));
     }
 }

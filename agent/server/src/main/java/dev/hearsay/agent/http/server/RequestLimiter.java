@@ -93,6 +93,6 @@ public final class RequestLimiter implements Filter {
         if (!jetty.getRequest().consumeAvailable()) {
             response.setHeader("Connection", "close");
         }
-        Exchange.reply(response, problem.status(), "application/json", Json.bytes(problem.body()));
+        Call.reply(response, problem.status(), "application/json", Json.bytes(problem.body()));
     }
 }

@@ -36,7 +36,7 @@ public final class Route {
     /** Carries a request out: replies, or throws why not. Runs on a thread of the server, and may block. */
     @FunctionalInterface
     public interface Action {
-        void run(Exchange exchange) throws Exception;
+        void run(Call call) throws Exception;
     }
 
     /**
@@ -145,9 +145,9 @@ public final class Route {
     /** Runs a check before the action. The check refuses the request by throwing. */
     public Route guarded(Action check) {
         Action guarded = action;
-        action = exchange -> {
-            check.run(exchange);
-            guarded.run(exchange);
+        action = call -> {
+            check.run(call);
+            guarded.run(call);
         };
         return this;
     }

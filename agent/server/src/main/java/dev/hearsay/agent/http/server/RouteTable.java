@@ -28,12 +28,12 @@ public final class RouteTable {
 
     private static void carryOut(Route route, Context ctx, HttpLimits limits) throws Exception {
         ctx.req().setAttribute(RequestLimiter.ROUTE, route.path());
-        Exchange exchange = new Exchange(ctx, route, limits);
-        exchange.check();
+        Call call = new Call(ctx, route, limits);
+        call.check();
         if (ctx.method().equals(HandlerType.HEAD) && route.streams()) {
-            exchange.reply(Route.EVENT_STREAM, new byte[0]);
+            call.reply(Route.EVENT_STREAM, new byte[0]);
         } else {
-            route.action().run(exchange);
+            route.action().run(call);
         }
     }
 

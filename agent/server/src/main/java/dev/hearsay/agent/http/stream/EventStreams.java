@@ -3,8 +3,8 @@ package dev.hearsay.agent.http.stream;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.ClientConnection;
-import dev.hearsay.agent.http.server.Exchange;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.agent.http.server.HttpMeters;
 import dev.hearsay.agent.http.server.Route;
@@ -62,7 +62,7 @@ public final class EventStreams {
      * @param resumed the id that the client came back with, where to begin instead; null if it begins
      * @throws Problem 503 if there are too many streams
      */
-    public void run(Exchange exchange, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
+    public void run(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
             throws Problem, InterruptedException {
         if (!free.tryAcquire()) {
             throw new Problem(
@@ -73,7 +73,7 @@ public final class EventStreams {
         }
         meters.addStreams(1);
         try {
-            write(exchange, feed, wanted, start, resumed);
+            write(call, feed, wanted, start, resumed);
         } catch (IOException e) {
             meters.streamBroken();
         } finally {
@@ -82,9 +82,9 @@ public final class EventStreams {
         }
     }
 
-    private void write(Exchange exchange, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
+    private void write(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
             throws IOException, InterruptedException {
-        HttpServletResponse response = exchange.response();
+        HttpServletResponse response = call.response();
         response.setStatus(200);
         response.setContentType(Route.EVENT_STREAM);
         response.setCharacterEncoding("utf-8");
@@ -105,7 +105,7 @@ public final class EventStreams {
         // So that whoever loses the connection before the first event knows where to go on.
         stillHere(out, feed.id(place));
         out.flush();
-        ClientConnection client = exchange.client();
+        ClientConnection client = call.client();
         long heartbeat = limits.heartbeat().toNanos();
         long spoken = System.nanoTime();
         boolean ended = false;

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One request to one route, and its answer. Belongs to the thread that carries it out. */
-public final class Exchange {
+public final class Call {
     /** Bound on what waits for the network and has no shorter bound of its own. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
@@ -29,7 +29,7 @@ public final class Exchange {
     private final Route route;
     private final HttpLimits limits;
 
-    Exchange(Context context, Route route, HttpLimits limits) {
+    Call(Context context, Route route, HttpLimits limits) {
         this.context = context;
         this.route = route;
         this.limits = limits;

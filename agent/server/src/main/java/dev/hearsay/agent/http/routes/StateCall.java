@@ -4,7 +4,7 @@ import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
-import dev.hearsay.agent.http.server.Exchange;
+import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A request about shared state, and its answer: names in the path, the value in the body, and why it is refused. */
-final class StateExchange {
+final class StateCall {
     /** Most keys in one answer. */
     static final int MOST_KEYS = 1000;
     /** How many keys an answer has if nobody says. */
@@ -36,17 +36,17 @@ final class StateExchange {
 
     private final Cluster cluster;
     private final StateService states;
-    private final Exchange exchange;
+    private final Call call;
 
     /**
      * Belongs to one request.
      *
      * @throws Problem 409 if this agent takes no part in shared state
      */
-    StateExchange(Cluster cluster, Exchange exchange) throws Problem {
+    StateCall(Cluster cluster, Call call) throws Problem {
         this.cluster = cluster;
         this.states = new StateService(cluster);
-        this.exchange = exchange;
+        this.call = call;
         try {
             if (!states.takesPart()) {
                 throw new IllegalStateException(
@@ -97,7 +97,7 @@ final class StateExchange {
 
     /** The name of a collection or a member, from the path. */
     String name(String part) throws Problem {
-        byte[] bytes = exchange.pathBytes(part);
+        byte[] bytes = call.pathBytes(part);
         String name = JsonBytes.text(Bytes.of(bytes));
         if (name == null || bytes.length > EntryId.MAX_COLLECTION_BYTES || name.indexOf('\0') >= 0) {
             throw Problem.invalid(
@@ -108,7 +108,7 @@ final class StateExchange {
 
     /** A key, or an element of a set, from the path: any bytes. */
     private Bytes key(String part) throws Problem {
-        return shortEnough(part, exchange.pathBytes(part));
+        return shortEnough(part, call.pathBytes(part));
     }
 
     private static Bytes shortEnough(String field, byte[] key) throws Problem {
@@ -134,13 +134,13 @@ final class StateExchange {
 
     /** Puts the value that the request gives there, its body if that is text or bytes, else in JSON; and says so. */
     void put(Place at) throws Problem, IOException {
-        byte[] value = exchange.rawBody();
-        String ttl = exchange.parameter("ttl");
+        byte[] value = call.rawBody();
+        String ttl = call.parameter("ttl");
         if (value == null) {
             if (ttl != null) {
                 throw Problem.invalid("ttl", "stands in the body if that is JSON, not behind the question mark");
             }
-            ValueBody body = exchange.body(ValueBody.class);
+            ValueBody body = call.body(ValueBody.class);
             value = either("value", body.value(), body.valueBase64());
             ttl = body.ttl();
         }
@@ -166,7 +166,7 @@ final class StateExchange {
 
     private void put(Place at, byte[] value, Duration timeToLive) throws Problem, IOException {
         await(states.put(at, value, timeToLive));
-        exchange.reply(200, new WrittenBody(true));
+        call.reply(200, new WrittenBody(true));
     }
 
     /**
@@ -178,7 +178,7 @@ final class StateExchange {
         if (!await(states.remove(at))) {
             throw absent(at.type());
         }
-        exchange.reply(200, new WrittenBody(true));
+        call.reply(200, new WrittenBody(true));
     }
 
     private static Problem absent(StateType type) {
@@ -215,19 +215,19 @@ final class StateExchange {
 
     /** Answers with a value in the form that the client wants: the best of those in {@code Accept} that there is. */
     void reply(byte[] value, Record json) throws Problem, IOException {
-        for (String type : exchange.accept().types()) {
+        for (String type : call.accept().types()) {
             switch (type) {
                 case "application/json", "*/*", "application/*" -> {
-                    exchange.reply(200, json);
+                    call.reply(200, json);
                     return;
                 }
                 case Route.BYTES -> {
-                    exchange.reply(Route.BYTES, value);
+                    call.reply(Route.BYTES, value);
                     return;
                 }
                 case Route.TEXT, "text/*" -> {
                     if (JsonBytes.text(Bytes.of(value)) != null) {
-                        exchange.reply("text/plain; charset=utf-8", value);
+                        call.reply("text/plain; charset=utf-8", value);
                         return;
                     }
                 }
@@ -245,18 +245,18 @@ final class StateExchange {
 
     /** Whether the client wants the value as it is, not JSON. */
     boolean wantsRaw() {
-        String best = exchange.accept().types().stream().findFirst().orElse("");
+        String best = call.accept().types().stream().findFirst().orElse("");
         return best.equals(Route.BYTES) || best.startsWith("text/");
     }
 
     /** Waits for a write, and says in the terms of HTTP why it is refused. */
     <T> T await(CompletableFuture<T> write) throws Problem {
-        return exchange.await(write, cause -> problem(cause, "state_full"));
+        return call.await(write, cause -> problem(cause, "state_full"));
     }
 
     /** The same for a change of services, which also fails if the agent cannot save its registrations. */
     <T> T awaitServices(CompletableFuture<T> change) throws Problem {
-        return exchange.await(change, cause -> problem(cause, "not_stored"));
+        return call.await(change, cause -> problem(cause, "not_stored"));
     }
 
     private @Nullable Problem problem(Throwable cause, String storageCode) {
