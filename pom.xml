@@ -108,7 +108,6 @@
     <hipparchus.version>4.0.2</hipparchus.version>
     <jackson.version>2.20.1</jackson.version>
     <japicmp.version>0.27.0</japicmp.version>
-    <javalin.version>7.2.0</javalin.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -376,11 +375,6 @@
         <groupId>org.webjars</groupId>
         <artifactId>d3js</artifactId>
         <version>${d3.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.javalin</groupId>
-        <artifactId>javalin</artifactId>
-        <version>${javalin.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>

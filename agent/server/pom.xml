@@ -46,17 +46,6 @@
       <artifactId>jackson-dataformat-yaml</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.javalin</groupId>
-      <artifactId>javalin</artifactId>
-      <!-- No WebSockets: server-sent events do what is needed, and what is not there cannot be attacked. -->
-      <exclusions>
-        <exclusion>
-          <groupId>org.eclipse.jetty.ee10.websocket</groupId>
-          <artifactId>jetty-ee10-websocket-jetty-server</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>

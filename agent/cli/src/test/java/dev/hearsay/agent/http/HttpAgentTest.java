@@ -149,7 +149,7 @@ class HttpAgentTest {
             command.add(1, "-Xlog:class+load");
             String loaded = output(command, 0);
             assertTrue(loaded.contains("dev.hearsay.agent.cli.MembersCommand"), "the log lists classes");
-            for (String name : List.of("javalin", "jetty", "kotlin", "databind", "micrometer", "agent.http")) {
+            for (String name : List.of("codec.http", "databind", "micrometer", "agent.http")) {
                 assertFalse(loaded.contains(name + "."), name);
             }
         }

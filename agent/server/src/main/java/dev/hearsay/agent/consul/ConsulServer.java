@@ -1,9 +1,7 @@
 package dev.hearsay.agent.consul;
 
-import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.consul.http.BlockingQueries;
 import dev.hearsay.agent.consul.http.Connections;
-import dev.hearsay.agent.consul.http.ConsulAccess;
 import dev.hearsay.agent.consul.http.IndexClock;
 import dev.hearsay.agent.consul.http.Lookup.Topic;
 import dev.hearsay.agent.consul.http.Routes;
@@ -17,36 +15,24 @@ import dev.hearsay.agent.consul.routes.KvRoutes;
 import dev.hearsay.agent.consul.routes.KvStore;
 import dev.hearsay.agent.consul.routes.RegistrationRoutes;
 import dev.hearsay.agent.consul.routes.Unsupported;
+import dev.hearsay.agent.http.server.AccessRules;
+import dev.hearsay.agent.http.server.HttpListener;
 import dev.hearsay.api.Cluster;
-import io.netty.bootstrap.ServerBootstrap;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.PreferHeapByteBufAllocator;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Answers Consul's HTTP interface for one node. One thread serves all clients. It is not the node's thread, so no client
  * can delay a probe. A held request costs a connection and a timer.
  */
 public final class ConsulServer implements AutoCloseable {
-    private static final int CLOSE_SECONDS = 2;
-
-    private final EventLoopGroup group;
-    private final InetSocketAddress address;
+    private final HttpListener listener;
     private final List<Cluster.Subscription> subscriptions;
 
-    private ConsulServer(EventLoopGroup group, InetSocketAddress address, List<Cluster.Subscription> subscriptions) {
-        this.group = group;
-        this.address = address;
+    private ConsulServer(HttpListener listener, List<Cluster.Subscription> subscriptions) {
+        this.listener = listener;
         this.subscriptions = subscriptions;
     }
 
@@ -58,9 +44,8 @@ public final class ConsulServer implements AutoCloseable {
      */
     public static ConsulServer start(InetSocketAddress at, Cluster cluster, ConsulHost host) throws IOException {
         String datacenter = host.datacenter();
-        EventLoopGroup group =
-                new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("consul-http"), NioIoHandler.newFactory());
-        EventLoop loop = group.next();
+        HttpListener listener = new HttpListener(HttpListener.bind(at, Connections.MAX_CONNECTIONS), "consul-http");
+        EventLoop loop = listener.loop();
         IndexClock clock = new IndexClock();
         BlockingQueries queries = new BlockingQueries(loop, clock);
         KvStore kv = new KvStore(cluster.state(), clock);
@@ -81,32 +66,19 @@ public final class ConsulServer implements AutoCloseable {
                 cluster.services().watchAll(names -> queries.changed(Topic.CATALOG)),
                 events.watch(() -> queries.changed(Topic.EVENTS)),
                 kv.watch(() -> queries.changed(Topic.KV)));
-        ChannelFuture bound = new ServerBootstrap()
-                .group(group)
-                .channel(NioServerSocketChannel.class)
-                // With a pool of direct buffers, each connection would copy the answer that all share.
-                .childOption(ChannelOption.ALLOCATOR, new PreferHeapByteBufAllocator(UnpooledByteBufAllocator.DEFAULT))
-                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                .childHandler(new Connections(new ConsulAccess(at, host.token()), routes))
-                .bind(at)
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            new ConsulServer(group, at, subscriptions).close();
-            throw new IOException(bound.cause().getMessage(), bound.cause());
-        }
-        return new ConsulServer(group, (InetSocketAddress) bound.channel().localAddress(), subscriptions);
+        listener.accept(new Connections(new AccessRules(at, host.token()), routes));
+        return new ConsulServer(listener, subscriptions);
     }
 
     /** Returns where it listens. */
     public InetSocketAddress address() {
-        return address;
+        return listener.address();
     }
 
     /** Stops listening and closes all connections, including those of held requests. */
     @Override
     public void close() {
         subscriptions.forEach(Cluster.Subscription::close);
-        group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-                .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+        listener.close();
     }
 }

@@ -6,8 +6,11 @@ import dev.hearsay.agent.http.routes.HttpContext;
 import dev.hearsay.agent.http.routes.JoinCheck;
 import dev.hearsay.agent.http.routes.Recording;
 import dev.hearsay.agent.http.routes.RunningAgent;
+import dev.hearsay.agent.http.server.AccessRules;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.agent.http.server.HttpLimits;
-import dev.hearsay.agent.http.server.JettyServer;
+import dev.hearsay.agent.http.server.HttpListener;
+import dev.hearsay.agent.http.server.Pages;
 import dev.hearsay.agent.http.server.RouteTable;
 import dev.hearsay.agent.http.stream.ClusterFeed;
 import dev.hearsay.api.Cluster;
@@ -21,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers HTTP for one node: everything that an agent offers, and its dashboard. {@link #start} binds the address and begins
- * to record. On loopback, the server starts when the first client connects: its classes take a third of an agent's memory, and many agents
- * are never asked. On other addresses it starts at once, because probes and scrapers have short timeouts.
+ * Serves the agent's own API and its dashboard. {@link #start} binds the address and begins to record events. Many agents are
+ * never asked, so on loopback the routes and their classes load with the first connection. On other addresses they load at
+ * once, because probes and scrapers have short timeouts.
  */
 public final class HttpServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
-    /** How long the end waits for requests that are under way. */
+    /** How long closing waits for running requests. A guess. */
     private static final long STOP_MILLIS = 1000;
 
     private final ServerSocketChannel socket;
@@ -40,7 +43,7 @@ public final class HttpServer implements AutoCloseable {
     private final List<Cluster.Subscription> subscriptions;
 
     private @Nullable HttpContext context;
-    private @Nullable JettyServer jetty;
+    private @Nullable Dispatcher dispatcher;
     private boolean closed;
 
     private HttpServer(ServerSocketChannel socket, Cluster cluster, RunningAgent agent, HttpLimits limits)
@@ -71,14 +74,13 @@ public final class HttpServer implements AutoCloseable {
 
     static HttpServer start(InetSocketAddress at, Cluster cluster, RunningAgent agent, HttpLimits limits)
             throws IOException {
-        HttpServer server = new HttpServer(JettyServer.bind(at, limits), cluster, agent, limits);
+        HttpServer server = new HttpServer(HttpListener.bind(at, limits.connections()), cluster, agent, limits);
         Thread thread = new Thread(server::serve, "http-start");
         thread.setDaemon(true);
         thread.start();
         return server;
     }
 
-    /** Where it listens. */
     public InetSocketAddress address() {
         return address;
     }
@@ -88,7 +90,8 @@ public final class HttpServer implements AutoCloseable {
     }
 
     RouteTable table() {
-        return new RouteTable(JoinCheck.apply(AllRoutes.of(context()), agent));
+        return new RouteTable(
+                JoinCheck.apply(AllRoutes.of(context()), agent), Pages.dashboard(new Site()), "/v1/openapi.json");
     }
 
     private synchronized HttpContext context() {
@@ -104,9 +107,9 @@ public final class HttpServer implements AutoCloseable {
         subscriptions.forEach(Cluster.Subscription::close);
         recording.close();
         closed = true;
-        if (jetty != null) {
-            jetty.awaitIdle(STOP_MILLIS);
-            jetty.close();
+        if (dispatcher != null) {
+            dispatcher.awaitIdle(STOP_MILLIS);
+            dispatcher.close();
             return;
         }
         try (socket) {
@@ -118,34 +121,20 @@ public final class HttpServer implements AutoCloseable {
         }
     }
 
-    /** The server, which the caller must start; null once this is closed. */
-    private synchronized @Nullable JettyServer assemble() {
-        if (closed) {
-            return null;
+    private synchronized void dispatch() {
+        if (!closed) {
+            dispatcher =
+                    Dispatcher.start(socket, limits, metrics().http(), new AccessRules(address, agent::token), table());
         }
-        RouteTable table = table();
-        Pages pages = Pages.dashboard(new Site());
-        jetty = new JettyServer(
-                socket,
-                limits,
-                metrics().http(),
-                agent::token,
-                new JettyServer.Content(
-                        config -> {
-                            pages.addTo(config);
-                            table.addTo(config, limits);
-                        },
-                        asked -> pages.has(asked) ? Pages.METHODS : table.allowed(asked.path()),
-                        asked -> pages.has(asked) || table.isOpen(asked),
-                        "/v1/openapi.json"));
-        return jetty;
     }
 
     private void serve() {
         try {
-            JettyServer server = first == null || first.await() ? assemble() : null;
-            if (server != null) {
-                server.start();
+            if (first == null) {
+                metrics().load();
+                dispatch();
+            } else if (first.await()) {
+                dispatch();
             }
         } catch (IOException | RuntimeException | LinkageError e) {
             LOG.error("The HTTP server does not start", e);

@@ -1,17 +1,20 @@
 package dev.hearsay.agent.http;
 
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.agent.http.server.HttpLimits;
-import dev.hearsay.agent.http.server.JettyServer;
+import dev.hearsay.agent.http.server.Pages;
+import dev.hearsay.agent.http.server.RouteTable;
 import dev.hearsay.web.Site;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.List;
 
 /** Serves the explainer and the lab, which need nothing but their files. */
 public final class LabServer implements AutoCloseable {
-    private final JettyServer jetty;
+    private final Dispatcher dispatcher;
 
-    private LabServer(JettyServer jetty) {
-        this.jetty = jetty;
+    private LabServer(Dispatcher dispatcher) {
+        this.dispatcher = dispatcher;
     }
 
     /**
@@ -21,21 +24,17 @@ public final class LabServer implements AutoCloseable {
      * @throws IOException if the address cannot be bound
      */
     public static LabServer start(InetSocketAddress at) throws IOException {
-        Pages pages = Pages.lab(new Site());
-        return new LabServer(JettyServer.startOpen(
-                at,
-                HttpLimits.DEFAULTS,
-                new JettyServer.Content(pages::addTo, asked -> Pages.METHODS, asked -> true, "/")));
+        RouteTable table = new RouteTable(List.of(), Pages.lab(new Site()), "/");
+        return new LabServer(Dispatcher.startOpen(at, HttpLimits.DEFAULTS, table));
     }
 
-    /** Where it listens. */
     public InetSocketAddress address() {
-        return jetty.address();
+        return dispatcher.address();
     }
 
     /** Closes every connection and stops listening. */
     @Override
     public void close() {
-        jetty.close();
+        dispatcher.close();
     }
 }

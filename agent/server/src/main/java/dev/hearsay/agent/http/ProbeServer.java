@@ -3,8 +3,8 @@ package dev.hearsay.agent.http;
 import dev.hearsay.agent.http.figures.PrometheusMetrics;
 import dev.hearsay.agent.http.routes.ProbeRoutes;
 import dev.hearsay.agent.http.routes.RunningAgent;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.agent.http.server.HttpLimits;
-import dev.hearsay.agent.http.server.JettyServer;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.http.server.RouteTable;
 import dev.hearsay.api.Cluster;
@@ -16,17 +16,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whoever asks whether the agent is live and ready, and its metrics; nothing else. It has threads and connections of its own,
- * so that a busy interface at the other address is no reason to restart the agent.
+ * Answers {@code /livez}, {@code /readyz} and {@code /metrics} without a token. It has its own threads and connections, so load
+ * on the main address cannot fail a probe and get the agent restarted.
  */
 public final class ProbeServer implements AutoCloseable {
     private static final HttpLimits LIMITS =
             new HttpLimits(0, 8192, 64, 0, 1024, Duration.ofSeconds(10), Duration.ofSeconds(10));
 
-    private final JettyServer jetty;
+    private final Dispatcher dispatcher;
 
-    private ProbeServer(JettyServer jetty) {
-        this.jetty = jetty;
+    private ProbeServer(Dispatcher dispatcher) {
+        this.dispatcher = dispatcher;
     }
 
     /**
@@ -41,25 +41,18 @@ public final class ProbeServer implements AutoCloseable {
         PrometheusMetrics metrics = http == null ? new PrometheusMetrics(cluster, agent::figures) : http.metrics();
         List<Route> routes = new ArrayList<>(new ProbeRoutes(cluster, agent).routes());
         routes.add(metrics.route());
-        RouteTable table = new RouteTable(routes);
-        return new ProbeServer(JettyServer.startOpen(
-                at,
-                LIMITS,
-                new JettyServer.Content(
-                        config -> table.addTo(config, LIMITS),
-                        asked -> table.allowed(asked.path()),
-                        asked -> true,
-                        "/livez, /readyz and /metrics")));
+        metrics.load();
+        RouteTable table = new RouteTable(routes, null, "/livez, /readyz and /metrics");
+        return new ProbeServer(Dispatcher.startOpen(at, LIMITS, table));
     }
 
-    /** Where it listens. */
     public InetSocketAddress address() {
-        return jetty.address();
+        return dispatcher.address();
     }
 
     /** Closes every connection and stops listening. */
     @Override
     public void close() {
-        jetty.close();
+        dispatcher.close();
     }
 }

@@ -8,7 +8,7 @@
  * routes    what can be asked: a class for each part of the interface, all in AllRoutes
  * stream    what happens, as it happens: feeds, and their server-sent events
  * figures   what was counted: metrics for Prometheus, samples of the last minutes, the past of members
- * server    HTTP itself: Jetty, limits, who may ask, requests and answers
+ * server    HTTP itself: listeners, connections, limits, access rules, pages
  * json      records as JSON, and refusals
  * </pre>
  *

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.consul.http;
 
+import dev.hearsay.agent.http.server.AccessRules;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelInitializer;
@@ -15,13 +16,13 @@ public final class Connections extends ChannelInitializer<Channel> {
     /** Most bytes of bodies that all connections hold together. More gets 429. */
     static final int MAX_BUFFERED_BYTES = 16 << 20;
 
-    final ConsulAccess access;
+    final AccessRules access;
     final Routes routes;
     final UnsentAnswers unsent = new UnsentAnswers();
     private int open;
     private int bufferedBytes;
 
-    public Connections(ConsulAccess access, Routes routes) {
+    public Connections(AccessRules access, Routes routes) {
         this.access = access;
         this.routes = routes;
     }

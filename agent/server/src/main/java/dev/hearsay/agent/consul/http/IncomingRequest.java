@@ -87,7 +87,10 @@ final class IncomingRequest {
     private void begin(HttpRequest head) {
         keepAlive = head.protocolVersion().isKeepAliveDefault() && HttpUtil.isKeepAlive(head);
         request = Request.of(head.method().name(), head.uri(), head.headers().get("Accept", ""));
-        server.access.check(request, head.headers());
+        String denial = server.access.consulDenial(head.headers(), request.first("token"));
+        if (denial != null) {
+            throw new Refusal(403, "Permission denied: " + denial);
+        }
         checkLength(HttpUtil.getContentLength(head, 0L));
     }
 

@@ -1,11 +1,12 @@
 package dev.hearsay.agent.http.figures;
 
-import static io.javalin.http.HandlerType.GET;
+import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.HttpMeters;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.internal.FigureMeters;
 import dev.hearsay.api.internal.MemberMeters;
 import dev.hearsay.api.internal.ServiceMeters;
@@ -13,45 +14,74 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All figures of an agent in the form of Prometheus, each under a name that begins with {@code hearsay_}. */
+/**
+ * Shows the agent's metrics to Prometheus, under names that begin with {@code hearsay_}. Micrometer costs time and memory, so it
+ * is loaded by the first scrape, or by {@link #load}. Thread-safe.
+ */
 public final class PrometheusMetrics {
     private static final String TEXT = "text/plain; version=0.0.4; charset=utf-8";
     private static final String OPEN_METRICS = "application/openmetrics-text; version=1.0.0; charset=utf-8";
 
     private static final Logger LOG = LoggerFactory.getLogger(PrometheusMetrics.class);
 
-    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    private final HttpMeters http;
-    private final FigureMeters figures;
+    private final Cluster cluster;
+    private final Supplier<Map<String, ?>> figures;
+    private final HttpMeters http = new HttpMeters();
+    /** Counts member events until Micrometer does. */
+    private final Cluster.Subscription earlyListener;
+
+    private final Map<MemberEvent.Kind, Long> earlyEvents = new ConcurrentHashMap<>();
+    private @Nullable Registry registry;
+
+    private record Registry(PrometheusMeterRegistry meters, FigureMeters figures) {}
 
     /**
-     * Registers all of them.
+     * Begins to count.
      *
-     * @param figures what the agent and its node counted
+     * @param figures gives the counters of the agent and its node
      */
     public PrometheusMetrics(Cluster cluster, Supplier<Map<String, ?>> figures) {
-        this.http = new HttpMeters(registry);
-        this.figures = new FigureMeters(registry, figures);
-        MemberMeters.register(registry, cluster);
-        try {
-            registry.getPrometheusRegistry().register(new PropagationHistogram(cluster.state()));
-            ServiceMeters.register(registry, cluster);
-        } catch (IllegalStateException e) {
-            LOG.debug("there is no shared state to be measured", e);
-        }
+        this.cluster = cluster;
+        this.figures = figures;
+        this.earlyListener = cluster.listen(event -> earlyEvents.merge(event.kind(), 1L, Long::sum));
     }
 
-    /** What the server itself counts. */
+    /** Registers the meters ahead of the first scrape. */
+    public void load() {
+        registry();
+    }
+
+    private synchronized Registry registry() {
+        if (registry == null) {
+            PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+            MemberMeters.register(meters, cluster);
+            earlyListener.close();
+            earlyEvents.forEach((kind, count) -> meters.counter(
+                            "hearsay.member.events", "kind", kind.name().toLowerCase(Locale.ROOT))
+                    .increment(count.doubleValue()));
+            try {
+                meters.getPrometheusRegistry().register(new PropagationHistogram(cluster.state()));
+                ServiceMeters.register(meters, cluster);
+            } catch (IllegalStateException e) {
+                LOG.debug("There is no shared state to measure", e);
+            }
+            registry = new Registry(meters, new FigureMeters(meters, figures));
+        }
+        return registry;
+    }
+
     public HttpMeters http() {
         return http;
     }
 
-    /** The route that shows them. */
     public Route route() {
         return Route.of(GET, "/metrics", "All figures, in the text format of Prometheus, or as OpenMetrics", this::show)
                 .answers("text/plain");
@@ -59,8 +89,10 @@ public final class PrometheusMetrics {
 
     private void show(Call call) throws IOException {
         boolean open = call.accept().prefers("application/openmetrics-text", Route.TEXT);
-        figures.refresh();
+        Registry loaded = registry();
+        loaded.figures().refresh();
+        http.register(loaded.meters());
         String type = open ? OPEN_METRICS : TEXT;
-        call.reply(type, registry.scrape(type).getBytes(StandardCharsets.UTF_8));
+        call.reply(type, loaded.meters().scrape(type).getBytes(StandardCharsets.UTF_8));
     }
 }

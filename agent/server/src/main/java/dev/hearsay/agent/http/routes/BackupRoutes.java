@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.PUT;
+import static io.netty.handler.codec.http.HttpMethod.GET;
+import static io.netty.handler.codec.http.HttpMethod.PUT;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;

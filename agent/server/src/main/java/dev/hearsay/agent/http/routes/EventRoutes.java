@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
-import static io.javalin.http.HandlerType.POST;
+import static io.netty.handler.codec.http.HttpMethod.POST;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;

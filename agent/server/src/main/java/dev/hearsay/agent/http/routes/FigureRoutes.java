@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
-import static io.javalin.http.HandlerType.GET;
+import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.http.figures.FigureSample;
 import dev.hearsay.agent.http.figures.FigureSampler;

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
-import static io.javalin.http.HandlerType.GET;
-import static io.javalin.http.HandlerType.POST;
+import static io.netty.handler.codec.http.HttpMethod.GET;
+import static io.netty.handler.codec.http.HttpMethod.POST;
 
 import com.google.re2j.Pattern;
 import dev.hearsay.agent.HostPort;

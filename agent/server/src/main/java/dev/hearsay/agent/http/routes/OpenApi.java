@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
 import static dev.hearsay.agent.http.json.Schemas.object;
-import static io.javalin.http.HandlerType.GET;
+import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.http.json.Json;

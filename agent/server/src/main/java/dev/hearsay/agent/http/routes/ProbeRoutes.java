@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
-import static io.javalin.http.HandlerType.GET;
+import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.server.Call;
@@ -101,7 +101,7 @@ public final class ProbeRoutes {
             call.reply(status, new Probed(whyNot.isEmpty(), whyNot));
         } else {
             String text = (whyNot.isEmpty() ? "ok" : whyNot) + "\n";
-            Call.reply(call.response(), status, Route.TEXT, text.getBytes(StandardCharsets.UTF_8));
+            call.response().send(status, Route.TEXT, text.getBytes(StandardCharsets.UTF_8));
         }
     }
 }

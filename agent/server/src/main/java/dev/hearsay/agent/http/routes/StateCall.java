@@ -227,7 +227,7 @@ final class StateCall {
                 }
                 case Route.TEXT, "text/*" -> {
                     if (JsonBytes.text(Bytes.of(value)) != null) {
-                        call.reply("text/plain; charset=utf-8", value);
+                        call.reply("text/plain;charset=utf-8", value);
                         return;
                     }
                 }

@@ -1,17 +1,21 @@
 package dev.hearsay.agent.http.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
-import io.javalin.http.Context;
-import jakarta.servlet.http.HttpServletResponse;
-import java.io.ByteArrayOutputStream;
+import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
+import java.net.URLDecoder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -20,36 +24,63 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One request to one route, and its answer. Belongs to the thread that carries it out. */
+/** One request to one route, and its answer. Belongs to the request's thread. */
 public final class Call {
-    /** Bound on what waits for the network and has no shorter bound of its own. */
+    /** The longest wait for the cluster. A guess: twice the longest query. */
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
-    private final Context context;
+    private final RequestHead head;
+    private final InputStream body;
+    private final Response response;
     private final Route route;
     private final HttpLimits limits;
+    private final Map<String, List<String>> query = new LinkedHashMap<>();
 
-    Call(Context context, Route route, HttpLimits limits) {
-        this.context = context;
+    Call(RequestHead head, InputStream body, Response response, Route route, HttpLimits limits) {
+        this.head = head;
+        this.body = body;
+        this.response = response;
         this.route = route;
         this.limits = limits;
     }
 
-    /**
-     * Checks what can be checked for every route: that no parameter is unknown, missing, or there too often, and that there is
-     * no body where none is wanted.
-     */
-    void check() throws Problem, IOException {
+    /** Checks the request against its route, and runs the route's action. */
+    void run() throws Exception {
+        if (route.isChecked()) {
+            parseQuery();
+            check();
+        }
+        if (head.method().equals(HttpMethod.HEAD) && route.streams()) {
+            reply(Route.EVENT_STREAM, new byte[0]);
+        } else {
+            route.action().run(this);
+        }
+    }
+
+    private void parseQuery() throws Problem {
+        for (String pair : head.query().isEmpty() ? new String[0] : head.query().split("&", -1)) {
+            String[] parts = pair.split("=", 2);
+            try {
+                query.computeIfAbsent(URLDecoder.decode(parts[0], UTF_8), absent -> new ArrayList<>())
+                        .add(parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8));
+            } catch (IllegalArgumentException e) {
+                throw Problem.invalid(parts[0], "has a percent sign without two hexadecimal digits; write % as %25");
+            }
+        }
+    }
+
+    /** Refuses a parameter that is unknown, missing or repeated, and a body that the route does not take. */
+    private void check() throws Problem {
         List<String> known =
                 route.parameters().stream().map(Route.Parameter::name).toList();
-        for (String name : context.queryParamMap().keySet()) {
+        for (String name : query.keySet()) {
             if (!known.contains(name)) {
                 String all = known.isEmpty() ? "; there is none here" : ", only " + String.join(", ", known);
                 throw new Problem(400, "unknown_parameter", "there is no parameter '" + name + "'" + all, name);
             }
         }
         for (Route.Parameter parameter : route.parameters()) {
-            int times = context.queryParams(parameter.name()).size();
+            int times = parameters(parameter.name()).size();
             if (times > 1 && !parameter.repeated()) {
                 throw Problem.invalid(parameter.name(), "must be there once, not " + times + " times");
             }
@@ -62,45 +93,32 @@ public final class Call {
         }
     }
 
-    /** The part of the path that stands where the route has that name in braces. */
+    String path() {
+        return head.path();
+    }
+
+    /** Returns the path's segment that the route names in braces, decoded as UTF-8. */
     public String path(String name) {
-        return context.pathParam(name);
+        return new String(pathBytes(name), UTF_8);
     }
 
-    /**
-     * The bytes of that part of the path, of which any may be written as {@code %2F}: a slash, a percent sign, what is no UTF-8.
-     *
-     * @throws Problem 400 if a percent sign begins no such triple
-     */
-    public byte[] pathBytes(String name) throws Problem {
-        int at = List.of(route.path().split("/", -1)).indexOf("{" + name + "}");
-        String raw = context.req().getRequestURI().split("/", -1)[at];
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(raw.length());
-        for (int i = 0; i < raw.length(); i++) {
-            char c = raw.charAt(i);
-            if (c != '%') {
-                bytes.writeBytes(String.valueOf(c).getBytes(StandardCharsets.UTF_8));
-            } else if (i + 2 < raw.length() && raw.substring(i + 1, i + 3).matches("[0-9a-fA-F]{2}")) {
-                bytes.write(Integer.parseInt(raw.substring(i + 1, i + 3), 16));
-                i += 2;
-            } else {
-                throw Problem.invalid(name, "has a percent sign without two hexadecimal digits behind it");
-            }
-        }
-        return bytes.toByteArray();
+    /** Returns the bytes of that segment. With escapes such as {@code %2F}, they can be any but zero. */
+    public byte[] pathBytes(String name) {
+        String segment = head.path().split("/", -1)[route.segment(name)];
+        return URLDecoder.decode(segment.replace("+", "%2B"), ISO_8859_1).getBytes(ISO_8859_1);
     }
 
-    /** The parameter; null if it is not there. */
+    /** Returns a query parameter, or null if it is absent. */
     public @Nullable String parameter(String name) {
-        return context.queryParam(name);
+        return query.containsKey(name) ? parameters(name).get(0) : null;
     }
 
-    /** The parameter, as often as it is there. */
+    /** Returns all values of a query parameter. */
     public List<String> parameters(String name) {
-        return context.queryParams(name);
+        return query.getOrDefault(name, List.of());
     }
 
-    /** A number among the parameters, or the one to take if it is not there. */
+    /** Returns a numeric parameter, or {@code otherwise} if it is absent. */
     public int number(String name, int otherwise, int least, int most) throws Problem {
         String text = parameter(name);
         if (text == null) {
@@ -112,28 +130,27 @@ public final class Call {
         return Integer.parseInt(text);
     }
 
-    /** A header; null if it is not there. */
+    /** Returns a header, or null if it is absent. */
     public @Nullable String header(String name) {
-        return context.header(name);
+        return head.headers().get(name);
     }
 
-    /** In which forms the client takes an answer. */
     public Accept accept() {
-        return new Accept(context.header("Accept"));
+        return new Accept(header("Accept"));
     }
 
-    /** Whether the client wants server-sent events, and not JSON more than these. */
+    /** Returns whether the client prefers server-sent events to JSON. */
     public boolean wantsStream() {
         return accept().prefers(Route.EVENT_STREAM, Route.JSON);
     }
 
-    /** The body, as the form that the route takes. */
+    /** Parses the body as JSON of this form. */
     public <T extends Record> T body(Class<T> form) throws Problem, IOException {
         byte[] content = content();
         if (content.length == 0 && route.bodyOptional()) {
             return Json.read(new byte[] {'{', '}'}, form);
         }
-        String type = context.contentType();
+        String type = header("Content-Type");
         if (!essence().equals("application/json")) {
             String raw = route.takesRaw() ? ", " + Route.TEXT + " or " + Route.BYTES : "";
             throw new Problem(
@@ -145,80 +162,59 @@ public final class Call {
         return Json.read(content, form);
     }
 
-    /** The body as it is, if it is text or bytes; else null. */
+    /** Returns the body if its type is text or bytes, and null otherwise. */
     public byte @Nullable [] rawBody() throws Problem, IOException {
         String type = essence();
         return type.equals(Route.TEXT) || type.equals(Route.BYTES) ? content() : null;
     }
 
-    /** The body of a route that {@linkplain Route#takesStream reads it itself}. */
-    public InputStream bodyStream() throws IOException {
-        return context.req().getInputStream();
+    /** Returns the body of a route that {@linkplain Route#takesStream reads it itself}. */
+    public InputStream bodyStream() {
+        return body;
     }
 
-    /** The content type of the body without its parameters. */
+    /** Returns the body's content type without its parameters. */
     private String essence() {
-        String type = context.contentType();
+        String type = header("Content-Type");
         return type == null ? "" : type.split(";", 2)[0].trim().toLowerCase(Locale.ROOT);
     }
 
-    private byte[] content() throws Problem, IOException {
-        Problem tooLong =
-                new Problem(413, "body_too_long", "the body must have at most " + limits.bodyBytes() + " bytes", null);
-        if (context.req().getContentLengthLong() > limits.bodyBytes()) {
-            throw tooLong;
+    private byte[] content() throws Problem {
+        try {
+            if (Long.parseLong(head.headers().get("Content-Length", "0")) <= limits.bodyBytes()) {
+                byte[] content = body.readNBytes(limits.bodyBytes() + 1);
+                if (content.length <= limits.bodyBytes()) {
+                    return content;
+                }
+            }
+        } catch (IOException e) {
+            throw RequestHead.malformed(String.valueOf(e.getMessage()));
         }
-        InputStream in = context.req().getInputStream();
-        byte[] content = in.readNBytes(limits.bodyBytes() + 1);
-        if (content.length > limits.bodyBytes()) {
-            throw tooLong;
-        }
-        return content;
+        throw new Problem(413, "body_too_long", "the body must have at most " + limits.bodyBytes() + " bytes", null);
     }
 
-    /** Answers; when it returns, the client has been sent everything. */
-    public void reply(int status, Record body) throws IOException {
-        reply(context.res(), status, "application/json", Json.bytes(body));
+    /** Answers with JSON, and returns when it is sent. */
+    public void reply(int status, Record json) throws IOException {
+        response.send(status, Route.JSON, Json.bytes(json));
     }
 
-    /** Answers with 200 and what is no record. */
+    /** Answers with 200 and any content. */
     public void reply(String type, byte[] content) throws IOException {
-        reply(context.res(), 200, type, content);
-    }
-
-    /** Answers a request of which no route is known. */
-    public static void reply(HttpServletResponse response, int status, String type, byte[] content) throws IOException {
-        response.setContentLength(content.length);
-        begin(response, status, type).write(content);
-        response.flushBuffer();
+        response.send(200, type, content);
     }
 
     /** Answers with 200 and a body of unknown length. Until the first byte is sent, a refusal can still take its place. */
-    public OutputStream replyStream(String type) throws IOException {
-        return begin(context.res(), 200, type);
+    public OutputStream replyStream(String type) {
+        return response.begin(200, type);
     }
 
-    private static OutputStream begin(HttpServletResponse response, int status, String type) throws IOException {
-        response.setStatus(status);
-        response.setContentType(type);
-        response.setHeader("Cache-Control", "no-store");
-        response.setHeader("X-Content-Type-Options", "nosniff");
-        response.setHeader("Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
-        return response.getOutputStream();
-    }
-
-    /** What events are written to. */
-    public HttpServletResponse response() {
-        return context.res();
-    }
-
-    /** Whether the client is still there. */
-    public ClientConnection client() {
-        return new ClientConnection(context.req());
+    /** Returns the response, for an action that sets its own status or headers. */
+    public Response response() {
+        return response;
     }
 
     /**
-     * Waits for it, within {@link #PATIENCE}.
+     * Waits for a result, at most for {@link #PATIENCE}.
      *
      * @throws Problem 400 if the cluster refuses what was asked, 504 if it takes too long, 502 if it fails
      */
@@ -226,7 +222,7 @@ public final class Call {
         return await(future, none -> null);
     }
 
-    /** The same, with other words for some failures: null for those that have none. */
+    /** Waits likewise. {@code words} may give a failure its own problem, or return null for the usual one. */
     public <T> T await(CompletableFuture<T> future, Function<Throwable, @Nullable Problem> words) throws Problem {
         try {
             return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -242,7 +238,7 @@ public final class Call {
         }
     }
 
-    /** Why the cluster did not do it, without what futures wrap around the reason. */
+    /** Turns the failure of a future into a problem. */
     public static Problem refusal(Throwable failure) {
         Throwable cause = cause(failure);
         String message = String.valueOf(cause.getMessage());

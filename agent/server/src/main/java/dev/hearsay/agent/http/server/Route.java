@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.server;
 
-import io.javalin.http.HandlerType;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that can be asked: what the server answers it with, and what the OpenAPI document says of it. A route is made once
- * and then only read.
+ * A method and a path, with the action that answers them and their description for OpenAPI. The description is enforced: a
+ * parameter or body that it does not declare is refused. A route is built once, and then only read.
  */
 public final class Route {
     /** The content type of server-sent events. */
@@ -18,11 +18,12 @@ public final class Route {
     public static final String BYTES = "application/octet-stream";
     /** The content type of text. */
     public static final String TEXT = "text/plain";
-    /** What everything else comes as. */
+    /** The content type of all other answers. */
     public static final String JSON = "application/json";
 
-    private final HandlerType method;
+    private final HttpMethod method;
     private final String path;
+    private final List<String> segments;
     private final String summary;
     private Action action;
     private final List<Parameter> parameters = new ArrayList<>();
@@ -32,22 +33,23 @@ public final class Route {
     private boolean takesRaw;
     private boolean streamsBody;
     private boolean open;
+    private boolean checked = true;
 
-    /** Carries a request out: replies, or throws why not. Runs on a thread of the server, and may block. */
+    /** Replies to a request, or throws a {@code Problem}. Runs on the request's own thread, and may block. */
     @FunctionalInterface
     public interface Action {
         void run(Call call) throws Exception;
     }
 
     /**
-     * What may stand behind the question mark.
+     * A query parameter.
      *
-     * @param repeated whether it may stand there more than once
+     * @param repeated whether it may occur more than once
      */
     public record Parameter(String name, String text, boolean required, boolean repeated) {}
 
     /**
-     * What may come back.
+     * A possible answer.
      *
      * @param type the content type
      * @param schema the record, if it is JSON
@@ -55,86 +57,87 @@ public final class Route {
      */
     public record Answer(String type, @Nullable Class<? extends Record> schema, boolean list) {}
 
-    private Route(HandlerType method, String path, String summary, Action action) {
+    private Route(HttpMethod method, String path, String summary, Action action) {
         this.method = method;
         this.path = path;
+        this.segments = List.of(path.split("/", -1));
         this.summary = summary;
         this.action = action;
     }
 
     /**
-     * A route.
+     * Makes a route.
      *
      * @param path a part in braces is a parameter
      * @param summary one line for the OpenAPI document
      */
-    public static Route of(HandlerType method, String path, String summary, Action action) {
+    public static Route of(HttpMethod method, String path, String summary, Action action) {
         return new Route(method, path, summary, action);
     }
 
-    /** It understands that parameter; any that no route names is refused. */
+    /** Declares an optional parameter. */
     public Route parameter(String name, String text) {
         parameters.add(new Parameter(name, text, false, false));
         return this;
     }
 
-    /** It needs that parameter. */
+    /** Declares a required parameter. */
     public Route required(String name, String text) {
         parameters.add(new Parameter(name, text, true, false));
         return this;
     }
 
-    /** It understands that parameter, once or more often. */
+    /** Declares a parameter that may be repeated. */
     public Route repeated(String name, String text) {
         parameters.add(new Parameter(name, text, false, true));
         return this;
     }
 
-    /** It needs a body of that form. */
+    /** Requires a JSON body of this form. */
     public Route takes(Class<? extends Record> form) {
         body = form;
         return this;
     }
 
-    /** It takes a body of that form; none is an empty one. */
+    /** Accepts a JSON body of this form. A missing body counts as an empty object. */
     public Route mayTake(Class<? extends Record> form) {
         bodyOptional = true;
         return takes(form);
     }
 
-    /** It needs a body: a value as text or bytes, with the parameter {@code ttl}, or in a record of that form. */
+    /** Requires a value: as text or bytes with the parameter {@code ttl}, or in JSON of this form. */
     public Route takesValue(Class<? extends Record> form) {
         takesRaw = true;
         return takes(form).parameter("ttl", "for how long, as 10m or 1h30m, if the body is the value itself");
     }
 
-    /** It needs a body of any type and length, which it reads itself. */
+    /** Requires a body of any type and length, which the action reads itself. */
     public Route takesStream() {
         streamsBody = true;
         return this;
     }
 
-    /** It answers with that status and that record. */
+    /** Declares an answer with this status and record. */
     public Route answers(int status, Class<? extends Record> form) {
         return answers(status, "application/json", form);
     }
 
-    /** It answers with 200 and an array of these records. */
+    /** Declares a 200 with an array of these records. */
     public Route answersList(Class<? extends Record> form) {
         return answers(200, new Answer(JSON, form, true));
     }
 
-    /** It answers with 200 and that content type. */
+    /** Declares a 200 with this content type. */
     public Route answers(String type) {
         return answers(200, type, null);
     }
 
-    /** It answers with 200 and the value itself, as bytes or text, too. */
+    /** Declares a 200 with the raw value, as bytes or text. */
     public Route answersRaw() {
         return answers(BYTES).answers(TEXT);
     }
 
-    /** It answers a question with 200 for yes and 503 for no, as text or in that form. */
+    /** Declares 200 for yes and 503 for no, each as text or in this form. */
     public Route answersWhether(Class<? extends Record> form) {
         for (int status : new int[] {200, 503}) {
             answers(status, TEXT, null).answers(status, form);
@@ -152,10 +155,36 @@ public final class Route {
         return this;
     }
 
-    /** It needs no token: what it tells is no secret. */
+    /** Admits clients without the token. The answer must hold no secret. */
     public Route open() {
         open = true;
         return this;
+    }
+
+    /** Ignores parameters and a body, instead of refusing them. */
+    Route unchecked() {
+        checked = false;
+        return this;
+    }
+
+    boolean isChecked() {
+        return checked;
+    }
+
+    /** Returns whether a path with these segments is this route's. A name in braces matches any segment that is not empty. */
+    boolean matches(String[] asked) {
+        boolean matches = asked.length == segments.size();
+        for (int i = 0; matches && i < asked.length; i++) {
+            matches = segments.get(i).startsWith("{")
+                    ? !asked[i].isEmpty()
+                    : segments.get(i).equals(asked[i]);
+        }
+        return matches;
+    }
+
+    /** Returns the index of the segment that has this name in braces. */
+    int segment(String name) {
+        return segments.indexOf("{" + name + "}");
     }
 
     private Route answers(int status, String type, @Nullable Class<? extends Record> form) {
@@ -167,7 +196,7 @@ public final class Route {
         return this;
     }
 
-    public HandlerType method() {
+    public HttpMethod method() {
         return method;
     }
 
@@ -187,7 +216,7 @@ public final class Route {
         return parameters;
     }
 
-    /** What may come back, by status. */
+    /** Returns the possible answers by status. */
     public Map<Integer, List<Answer>> answers() {
         return answers;
     }
@@ -196,17 +225,16 @@ public final class Route {
         return body;
     }
 
-    /** Whether it needs no token. */
     public boolean isOpen() {
         return open;
     }
 
-    /** Whether the body may be a value itself. */
+    /** Returns whether the body may be a raw value. */
     public boolean takesRaw() {
         return takesRaw;
     }
 
-    /** Whether it reads the body itself. */
+    /** Returns whether the action reads the body itself. */
     public boolean streamsBody() {
         return streamsBody;
     }
@@ -215,7 +243,7 @@ public final class Route {
         return bodyOptional;
     }
 
-    /** Whether all it answers is a stream of events. */
+    /** Returns whether its only answer is a stream of events. */
     public boolean streams() {
         return answers.values().stream()
                 .flatMap(List::stream)

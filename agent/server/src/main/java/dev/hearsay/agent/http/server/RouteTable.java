@@ -1,64 +1,50 @@
 package dev.hearsay.agent.http.server;
 
-import io.javalin.config.JavalinConfig;
-import io.javalin.http.Context;
-import io.javalin.http.HandlerType;
+import dev.hearsay.agent.http.json.Problem;
+import io.netty.handler.codec.http.HttpMethod;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/** The routes of a server: finds the one that a request asks for, and has it answer. */
-public final class RouteTable {
-    private final List<Route> routes;
-
-    public RouteTable(List<Route> routes) {
-        this.routes = routes;
+/**
+ * Finds the route of a request. The first match wins, one trailing slash is ignored, and HEAD takes the route of GET.
+ *
+ * @param pages the files that it serves too; null for none
+ * @param index where a 404 tells the client to look
+ */
+public record RouteTable(List<Route> routes, @Nullable Pages pages, String index) {
+    /** Returns whether the path needs no token. Only its exact spelling counts. */
+    boolean isOpen(String path) {
+        return (pages != null && pages.isCanonical(path))
+                || routes.stream()
+                        .anyMatch(route -> route.isOpen() && route.path().equals(path));
     }
 
-    /** Has a server answer them. */
-    public void addTo(JavalinConfig config, HttpLimits limits) {
-        for (Route route : routes) {
-            config.routes.addHttpHandler(route.method(), route.path(), ctx -> carryOut(route, ctx, limits));
-            if (route.method().equals(HandlerType.GET)) {
-                config.routes.addHttpHandler(HandlerType.HEAD, route.path(), ctx -> carryOut(route, ctx, limits));
+    /** Returns the route, or throws 404 or 405. */
+    Route find(RequestHead request, Response response) throws Problem {
+        String path = request.path();
+        String[] segments =
+                path.substring(0, path.length() - (path.endsWith("/") ? 1 : 0)).split("/", -1);
+        List<Route> candidates = pages != null && pages.covers(path)
+                ? List.of(pages.route())
+                : routes.stream().filter(route -> route.matches(segments)).toList();
+        Set<String> allowed = new LinkedHashSet<>();
+        for (Route route : candidates) {
+            if (route.method().equals(request.isRead() ? HttpMethod.GET : request.method())) {
+                return route;
             }
+            allowed.add(
+                    route.method().equals(HttpMethod.GET)
+                            ? "GET, HEAD"
+                            : route.method().name());
         }
-    }
-
-    private static void carryOut(Route route, Context ctx, HttpLimits limits) throws Exception {
-        ctx.req().setAttribute(RequestLimiter.ROUTE, route.path());
-        Call call = new Call(ctx, route, limits);
-        call.check();
-        if (ctx.method().equals(HandlerType.HEAD) && route.streams()) {
-            call.reply(Route.EVENT_STREAM, new byte[0]);
-        } else {
-            route.action().run(call);
+        if (allowed.isEmpty()) {
+            throw new Problem(404, "not_found", "there is nothing at " + path + "; see " + index, null);
         }
-    }
-
-    /** Whether that is asked for exactly as a route that needs no token. */
-    public boolean isOpen(Context ctx) {
-        String uri = ctx.req().getRequestURI();
-        return routes.stream().anyMatch(route -> route.isOpen() && route.path().equals(uri));
-    }
-
-    public List<Route> routes() {
-        return routes;
-    }
-
-    /** The methods that the path has, as the header {@code Allow} lists them; empty if there is no such path. */
-    public String allowed(String path) {
-        Set<String> methods = new LinkedHashSet<>();
-        for (Route route : routes) {
-            String pattern = "\\Q" + route.path().replaceAll("\\{[a-z]+}", "\\\\E[^/]+\\\\Q") + "\\E";
-            if (Pattern.matches(pattern, path)) {
-                methods.add(route.method().name());
-                if (route.method().equals(HandlerType.GET)) {
-                    methods.add(HandlerType.HEAD.name());
-                }
-            }
-        }
-        return String.join(", ", methods);
+        String methods = String.join(", ", allowed);
+        response.header("Allow", methods);
+        String message = "the method " + request.method() + " is not one of this path's: " + methods;
+        throw new Problem(405, "method_not_allowed", message, null);
     }
 }

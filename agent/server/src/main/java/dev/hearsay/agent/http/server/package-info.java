@@ -1,7 +1,11 @@
 /**
- * A server of HTTP, whatever it answers: {@link dev.hearsay.agent.http.server.JettyServer} has Jetty listen, {@code AccessCheck} says who may ask,
- * {@link dev.hearsay.agent.http.server.RouteTable} finds the {@link dev.hearsay.agent.http.server.Route}, which answers in an {@link
- * dev.hearsay.agent.http.server.Call}.
+ * HTTP on Netty. All interfaces listen through an {@code HttpListener} and obey the {@code AccessRules}. Consul's requests stay on the
+ * event loop, because thousands of them wait at a time. All others get a thread, so their routes may block:
+ *
+ * <pre>
+ * event loop   HttpListener -> HttpConnection
+ * thread       Dispatcher -> AccessRules -> RouteTable -> a Route with its Call, or Pages -> Response
+ * </pre>
  */
 @NullMarked
 package dev.hearsay.agent.http.server;

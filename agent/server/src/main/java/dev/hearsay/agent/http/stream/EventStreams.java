@@ -4,11 +4,10 @@ import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.server.Call;
-import dev.hearsay.agent.http.server.ClientConnection;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.agent.http.server.HttpMeters;
+import dev.hearsay.agent.http.server.Response;
 import dev.hearsay.agent.http.server.Route;
-import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -84,13 +83,10 @@ public final class EventStreams {
 
     private void write(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
             throws IOException, InterruptedException {
-        HttpServletResponse response = call.response();
-        response.setStatus(200);
-        response.setContentType(Route.EVENT_STREAM);
-        response.setCharacterEncoding("utf-8");
-        response.setHeader("Cache-Control", "no-store");
-        response.setHeader("X-Accel-Buffering", "no");
-        OutputStream out = response.getOutputStream();
+        Response out = call.response()
+                .header("Content-Type", Route.EVENT_STREAM + ";charset=utf-8")
+                .header("Cache-Control", "no-store")
+                .header("X-Accel-Buffering", "no");
         say(out, "retry: " + RETRY_MILLIS + "\n\n");
         long place = start;
         String reason = "slow";
@@ -105,13 +101,12 @@ public final class EventStreams {
         // So that whoever loses the connection before the first event knows where to go on.
         stillHere(out, feed.id(place));
         out.flush();
-        ClientConnection client = call.client();
         long heartbeat = limits.heartbeat().toNanos();
         long spoken = System.nanoTime();
         boolean ended = false;
         while (!ended) {
             Feed.Batch batch = feed.next(place, Math.min(CHECK_MILLIS, TimeUnit.NANOSECONDS.toMillis(heartbeat)));
-            client.checkOpen();
+            out.checkClient();
             boolean told = batch.lost() > 0;
             if (told) {
                 gap(out, feed.id(place + batch.lost()), new Gap(batch.lost(), reason));

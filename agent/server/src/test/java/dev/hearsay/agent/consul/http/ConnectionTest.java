@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.http.server.AccessRules;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -36,7 +37,7 @@ class ConnectionTest {
         routes.command("PUT", "slow", request -> slow);
         routes.command("PUT", "echo", request -> CompletableFuture.completedFuture(Reply.raw(request.body())));
         server = new Connections(
-                new ConsulAccess(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> ""), routes);
+                new AccessRules(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), () -> ""), routes);
     }
 
     @Test
