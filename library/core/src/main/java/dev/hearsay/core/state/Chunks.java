@@ -3,14 +3,14 @@ package dev.hearsay.core.state;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Entries in portions for a stream. */
+/** Splits entries into chunks for a stream. */
 final class Chunks {
-    /** Bytes of a portion, about: what is kept in memory of an answer on both sides. */
+    /** Approximate size of a chunk. It bounds the memory that one reply takes on each side. */
     static final int BYTES = 512 << 10;
 
     private Chunks() {}
 
-    /** As many from the beginning as make a portion; at least one, if there is one. */
+    /** Returns as many leading entries as fit into a chunk, but at least one if there are any. */
     static List<Entry> first(Iterable<Entry> entries) {
         List<Entry> chunk = new ArrayList<>();
         long bytes = 0;

@@ -5,14 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What an earlier process of this member has left, and is stamped ahead of the clock: as a rule because a machine without a battery starts
- * with a clock that is behind. It comes in as soon as the clock allows. What has been written in its place since this process began, stands.
+ * Holds back stored entries that are stamped ahead of the clock, until the clock has caught up with them.
+ *
+ * <p>The usual cause is a machine without a battery, which starts with its clock behind. A value that was written under
+ * the same id since this process began wins over the stored one.
  */
 final class DeferredEntries {
     /**
-     * An entry that waits.
+     * A deferred entry.
      *
-     * @param own whether an earlier process of this node has written it, and perhaps nobody else has it
+     * @param own whether an earlier process of this node wrote it, so that no other member may have it
      */
     private record Waiting(Entry entry, boolean own) {}
 
@@ -31,18 +33,18 @@ final class DeferredEntries {
         this.receiver = receiver;
     }
 
-    /** Keeps an entry for later if it has to wait. */
+    /** Defers an entry if it is ahead of the clock, and returns whether it did. */
     boolean waits(Entry entry, boolean own, long now) {
         since = now;
         return future.isAhead(entry, now) && waiting.add(new Waiting(entry, own));
     }
 
-    /** Those that wait. */
+    /** Returns the deferred entries. */
     List<Entry> waiting() {
         return waiting.stream().map(Waiting::entry).toList();
     }
 
-    /** Takes what the clock allows by now; each interval. */
+    /** Merges the entries that the clock has caught up with. Called each interval. */
     void onTick(long now, Outbox out) {
         if (waiting.isEmpty()) {
             return;
@@ -63,7 +65,7 @@ final class DeferredEntries {
         }
     }
 
-    /** Whether it was written since this process began. */
+    /** Returns whether the entry was written since this process began. */
     private boolean isNew(Entry known) {
         return known.writer() == context.replica()
                 || known.stamp() > HybridClock.at(context.clock().wallMillis(since));

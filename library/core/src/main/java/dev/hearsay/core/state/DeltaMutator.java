@@ -5,10 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Turns what an application does at one moment into entries: the deltas of the shared types. Changes nothing but the clock, which stamps them. */
+/**
+ * Turns an application's write into entries: the deltas of the shared types. It only advances the clock, and leaves the
+ * table alone.
+ */
 final class DeltaMutator {
-    /** So that the stamp of the end is one. */
-    private static final long MOST_TTL_MILLIS = Long.MAX_VALUE >>> (HybridClock.COUNTER_BITS + 1);
+    /** Keeps the expiry within the range of a stamp. */
+    private static final long MAX_TTL_MILLIS = Long.MAX_VALUE >>> (HybridClock.COUNTER_BITS + 1);
 
     private final StateContext context;
     private final long now;
@@ -21,7 +24,7 @@ final class DeltaMutator {
     }
 
     /**
-     * The entries that a write puts into the table; none if it changes nothing.
+     * Returns the entries that a write puts into the table; none if it changes nothing.
      *
      * @throws IllegalArgumentException above a limit
      */
@@ -71,54 +74,58 @@ final class DeltaMutator {
         return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
     }
 
-    /** Deletes what is there under the key of that id, but for the entry of one owner. */
-    private List<Entry> deletions(EntryId id, long but) {
+    /**
+     * Returns tombstones for all entries under the key of {@code id}, except that of the owner {@code spared} (0 for
+     * none).
+     */
+    private List<Entry> deletions(EntryId id, long spared) {
         List<Entry> entries = new ArrayList<>();
         for (Entry known : Views.key(context.table().entries(), id.kind(), id.collection(), id.key())) {
-            if (known.holds(wallMillis) && (but == 0 || known.id().owner() != but)) {
+            if (known.holds(wallMillis) && (spared == 0 || known.id().owner() != spared)) {
                 entries.add(end(known));
             }
         }
         return entries;
     }
 
-    /** Deletes a version. */
+    /** Returns a tombstone for a version. */
     Entry end(Entry known) {
         return known.endedAt(stamp(), context.replica());
     }
 
-    /** A stamp greater than all before. */
+    /** Returns a stamp greater than all earlier ones. */
     private long stamp() {
         return context.clock().next(now);
     }
 
-    /** The time of day, in milliseconds since 1970. */
+    /** Returns the wall time, in milliseconds since 1970. */
     long wallMillis() {
         return wallMillis;
     }
 
-    /** A version of an entry of this node. */
+    /** Returns a new version written by this node, after checking its size and time to live. */
     Entry value(EntryId id, Bytes value, long ttlMillis) {
         int most = context.config().maxValueBytes();
         if (value.length() > most) {
             throw new IllegalArgumentException("value has " + value.length() + " bytes: must be at most " + most
                     + " (maxValueBytes of the shared state)");
         }
-        if (ttlMillis < 0 || ttlMillis > MOST_TTL_MILLIS) {
+        if (ttlMillis < 0 || ttlMillis > MAX_TTL_MILLIS) {
             throw new IllegalArgumentException(
-                    "time to live of " + ttlMillis + " ms: must be 0, for none, to " + MOST_TTL_MILLIS);
+                    "time to live of " + ttlMillis + " ms: must be 0, for none, to " + MAX_TTL_MILLIS);
         }
         return Entry.of(id, stamp(), context.replica(), ttlMillis == 0 ? 0 : wallMillis + ttlMillis, value);
     }
 
-    /** An id, checked. */
+    /** Returns an id, after checking its name and key. */
     static EntryId id(int kind, String collection, Bytes key, long owner) {
         byte[] utf8 = collection.getBytes(StandardCharsets.UTF_8);
         int bytes = utf8.length;
-        // Half a surrogate pair has no UTF-8: others would get another name than the one that was hashed.
+        // UTF-8 cannot encode half a surrogate pair, so other members would receive a name that does not match the
+        // hash.
         if (!new String(utf8, StandardCharsets.UTF_8).equals(collection)) {
             throw new IllegalArgumentException(
-                    "name of a " + StateKind.text(kind) + " is no text that UTF-8 can carry");
+                    "name of a " + StateKind.text(kind) + " has half a surrogate pair, which UTF-8 cannot encode");
         }
         if (bytes == 0 || bytes > EntryId.MAX_COLLECTION_BYTES || collection.indexOf('\0') >= 0) {
             throw new IllegalArgumentException("name of a " + StateKind.text(kind) + " has " + bytes

@@ -5,19 +5,20 @@ import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 
 /**
- * One version of an entry, as its writer made it: it is never changed on the way, only replaced by a greater one. All shared types
- * are decomposed into such entries (join decomposition: Enes et al. 2019), so a delta is any set of them, and merging is {@link
- * #supersedes}.
+ * One version of an entry, as its writer made it. It is never changed in transit, only replaced by a greater version.
+ * All shared types are decomposed into such entries (join decomposition: Enes et al. 2019), so a delta is any set of
+ * them, and merging is {@link #supersedes}.
  *
- * @param id which entry
- * @param stamp the version: a time of the writer's {@link HybridClock}. Whoever deletes one version gives the tombstone its stamp
- * @param deleted whether this is a tombstone: greater than what it deletes, less than whatever comes later
- * @param time when this was written: the stamp, or for a tombstone when it was deleted
+ * @param id which entry this is a version of
+ * @param stamp the version: a time of the writer's {@link HybridClock}. A tombstone for one particular version keeps
+ *     that version's stamp
+ * @param deleted whether this is a tombstone, which beats the version that it deletes and loses to any later one
+ * @param time when this was written: the stamp, or for a tombstone the time of the deletion
  * @param writer the replica that wrote this
- * @param expires from when on it counts as deleted, in milliseconds since 1970; 0 for never
- * @param value what it says; empty if deleted
- * @param extra what a later version added: not understood here, and kept
- * @param hash of everything above, made by the writer: a checksum, and how nodes name a version to each other
+ * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
+ * @param value empty in a tombstone
+ * @param extra fields that a later release added, which this one keeps without understanding them
+ * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
  */
 public record Entry(
         EntryId id,
@@ -30,67 +31,74 @@ public record Entry(
         Bytes extra,
         long hash) {
 
-    /** What an entry costs a node beside its name, key, value and extra, in bytes: an estimate. */
+    /** An estimate of the memory that an entry takes beside its name, key, value and extra. */
     static final int OVERHEAD_BYTES = 200;
 
-    /** A version with a value, sealed with its hash. */
+    /** Returns a version with a value, and computes its hash. */
     public static Entry of(EntryId id, long stamp, long writer, long expires, Bytes value) {
         return sealed(id, stamp, false, stamp, writer, expires, value);
     }
 
-    /** The tombstone of this version. */
+    /** Returns a tombstone for this version. */
     public Entry deletedAt(long when, long by) {
         return sealed(id, stamp, true, when, by, 0, Bytes.EMPTY);
     }
 
-    /** The tombstone of whatever was there before: a version of its own. */
+    /** Returns a tombstone with a stamp of its own, which deletes every earlier version. */
     public static Entry tombstone(EntryId id, long stamp, long writer) {
         return sealed(id, stamp, true, stamp, writer, 0, Bytes.EMPTY);
     }
 
-    /** The tombstone that takes the place of this version after its expiry. Every member makes the same one. */
+    /** Returns the tombstone that replaces this version after its expiry. Every member computes the same one. */
     Entry buried() {
         return deletedAt(Math.max(over(), stamp + 1), writer | 1);
     }
 
-    /** What is told to whoever still has this version, which has given way to one with a lesser stamp: see {@link FutureStamps}. No replica has that number. */
+    /**
+     * Returns a notice that asks holders of this version to drop it, because it has lost to a lesser stamp (see {@link
+     * FutureStamps}). The notice is a tombstone of writer 0, which no replica is.
+     */
     Entry givenUp() {
         return deletedAt(stamp, 0);
     }
 
-    /** Whether this says so, of whatever version. */
+    /** Returns whether this is a notice made by {@link #givenUp}. */
     boolean givesUp() {
         return deleted && writer == 0;
     }
 
     /**
-     * Whether this looks like the tombstone that members of earlier releases make up for an old version that they do not know. A real deletion
-     * of that version is later than the version.
+     * Returns whether this looks like the tombstone that members of earlier releases make up for an old version that
+     * they do not know. A real deletion of that version is later than the version.
      */
     boolean forgets(Entry version) {
         return deleted && time == stamp && stamp == version.stamp && !version.deleted;
     }
 
     /**
-     * Deletes this version, or if its stamp is ahead of that time, whatever is there: then another may have it by a lesser stamp, or not at all.
+     * Returns a tombstone for this version. If the version is stamped after {@code when}, the tombstone deletes
+     * whatever is under the id instead: other members may hold it with a lesser stamp, or not at all.
      */
     Entry endedAt(long when, long by) {
         return stamp > when ? tombstone(id, when, by) : deletedAt(when, by);
     }
 
-    /** The same, as if it had been written at another time; what it says ends so many milliseconds earlier. */
+    /**
+     * Returns this entry as if it had been written at {@code when}, with its expiry moved back by {@code
+     * earlierMillis}.
+     */
     Entry stamped(long when, long earlierMillis) {
         long version = stamp < time && stamp <= when ? stamp : when;
         long ends = expires == 0 ? 0 : Math.max(1, expires - earlierMillis);
         return sealed(id, version, deleted, when, writer, ends, value);
     }
 
-    /** An equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
+    /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
     Entry sharingId(Entry earlier) {
         return new Entry(earlier.id, stamp, deleted, time, writer, expires, value, extra, hash);
     }
 
-    /** The same, written anew. */
+    /** Returns the same content with a new stamp and writer. */
     Entry again(long newStamp, long by) {
         return sealed(id, newStamp, deleted, newStamp, by, expires, value);
     }
@@ -101,14 +109,14 @@ public record Entry(
         return new Entry(id, stamp, deleted, time, writer, expires, value, Bytes.EMPTY, hash);
     }
 
-    /** Whether it is as its writer made it. A change within one byte is always found, any other but for one in 2^64. */
+    /** Verifies the hash. It always detects a change within one byte, and misses any other with a chance of 2^-64. */
     public boolean intact() {
         return hash == hash(id, stamp, deleted, time, writer, expires, value, extra);
     }
 
     /**
-     * Whether this takes the place of another with the same id. A total order: by stamp; a tombstone beats what it deletes; the rest
-     * only decides between writers that had the same stamp, equally everywhere.
+     * Returns whether this replaces another version with the same id. The order is total: the greater stamp wins, then
+     * a tombstone beats what it deletes. The other fields only break ties, in the same way at every member.
      */
     public boolean supersedes(Entry other) {
         if (stamp != other.stamp) {
@@ -126,22 +134,22 @@ public record Entry(
         return Long.compareUnsigned(hash, other.hash) > 0;
     }
 
-    /** Whether it says something at that time, in milliseconds since 1970. */
+    /** Returns whether this is neither deleted nor expired at that time, in milliseconds since 1970. */
     public boolean holds(long wallMillis) {
         return !deleted && (expires == 0 || wallMillis < expires);
     }
 
-    /** From which time of the clocks on it says nothing any more; {@link Long#MAX_VALUE} if it says something for good. */
+    /** Returns the stamp from which this is deleted or expired; {@link Long#MAX_VALUE} if it never expires. */
     long over() {
         if (deleted) {
             return time;
         }
-        return expires == 0 || expires > HybridClock.MOST_MILLIS
+        return expires == 0 || expires > HybridClock.MAX_MILLIS
                 ? Long.MAX_VALUE
                 : Math.max(stamp, HybridClock.at(expires));
     }
 
-    /** What it costs a node, in bytes. */
+    /** Returns the memory that this entry takes, in bytes. */
     public int bytes() {
         return OVERHEAD_BYTES + id.collection().length() + id.key().length() + value.length() + extra.length();
     }

@@ -3,17 +3,17 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Bytes;
 
 /**
- * Which entry: of two with the same id, every node keeps the greater one.
+ * Identifies an entry. Of two versions with the same id, every node keeps the greater one.
  *
- * <p>Ids are ordered by kind, collection, key and owner, so that what belongs together stands together.
+ * <p>Ids are ordered by kind, collection, key and owner, so the entries of a collection or a key are adjacent.
  *
- * @param kind of the type it belongs to, 0 to 255: see {@link StateKind}; other numbers are a later version's
- * @param collection name of the map, set, counter or register; of a fact, the member's name
- * @param key within the collection; empty where there is but one
- * @param owner the replica that alone adds this entry, where each has entries of its own; 0 where all write the same
+ * @param kind a {@link StateKind}, or another number up to 255 from a later release
+ * @param collection name of the map, set, counter or register; for a fact, the member's name
+ * @param key within the collection; empty if the collection has no keys
+ * @param owner the only replica that adds this entry, in types where each has its own; 0 where all write the same entry
  */
 public record EntryId(int kind, String collection, Bytes key, long owner) implements Comparable<EntryId> {
-    /** Longest name of a collection, in bytes of UTF-8: as long as the name of a member, which may be one. */
+    /** Longest name of a collection, in bytes of UTF-8. Facts use a member's name here, so the limits are equal. */
     public static final int MAX_COLLECTION_BYTES = 255;
 
     /** Longest key, in bytes. */
@@ -32,23 +32,23 @@ public record EntryId(int kind, String collection, Bytes key, long owner) implem
         return order == 0 ? Long.compareUnsigned(owner, other.owner) : order;
     }
 
-    /** The first id there can be in a collection: all of it stands from here on. */
+    /** Returns the least possible id of a collection. */
     public static EntryId first(int kind, String collection) {
         return new EntryId(kind, collection, Bytes.EMPTY, 0);
     }
 
-    /** The first id there can be under a key. */
+    /** Returns the least possible id under a key. */
     public static EntryId first(int kind, String collection, Bytes key) {
         return new EntryId(kind, collection, key, 0);
     }
 
-    /** The first id behind a collection. */
+    /** Returns the least possible id after a collection. */
     public static EntryId behind(int kind, String collection) {
-        // No name is between this one and the same with a zero behind it.
+        // No name sorts between a name and the same name with a zero appended.
         return first(kind, collection + '\0');
     }
 
-    /** The last id there can be under a key. */
+    /** Returns the greatest possible id under a key. */
     public static EntryId last(int kind, String collection, Bytes key) {
         return new EntryId(kind, collection, key, -1);
     }

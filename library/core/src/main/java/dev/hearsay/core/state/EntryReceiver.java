@@ -4,13 +4,13 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Outbox;
 import org.jspecify.annotations.Nullable;
 
-/** Takes entries that have come from others, on whatever way. */
+/** Takes entries from other members, whether they came in a packet or over a stream. */
 interface EntryReceiver {
     /**
-     * Merges an entry, and sees to what follows.
+     * Merges an entry, and spreads it if it is new.
      *
-     * @param teller where whoever sent it is; null if that is not known
-     * @param hops the hands it has gone through
+     * @param sender null if unknown
+     * @param hops how many hops the entry has travelled
      */
-    void receive(@Nullable Address teller, Entry entry, int hops, long now, Outbox out);
+    void receive(@Nullable Address sender, Entry entry, int hops, long now, Outbox out);
 }

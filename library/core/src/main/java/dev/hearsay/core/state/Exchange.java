@@ -22,15 +22,18 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the state with that of another member, at the {@link ExchangePace}, and fetches what is missing (anti-entropy: Demers et al. 1987). Two sums
- * tell that both have the same. If not, the other side sends {@link Sketch cells}: few at first, and as many more as it takes, so that the
- * cost grows with the difference only. What a node has not got, it fetches; in push-pull it also sends what the other has not got.
+ * Compares the state with another member's, at the {@link ExchangePace}, and fetches what is missing (anti-entropy:
+ * Demers et al. 1987).
  *
- * <p>A fetch goes chunk by chunk, and takes as long as the link needs: only a stream that fails or falls silent ends it. A fetch of
- * everything is then resumed behind its last entry, with any member.
+ * <p>Equal sums show that both have the same. If the sums differ, the other side sends {@link Sketch cells}: a few at
+ * first, then more until the difference can be decoded, so the cost grows only with the difference. The node fetches
+ * the entries that it lacks. In every mode but {@code PULL} it also sends those that the other side lacks.
+ *
+ * <p>A fetch goes chunk by chunk and has no deadline: only a stream that fails or falls silent ends it. A full fetch
+ * then resumes after its last entry, with any member.
  */
 final class Exchange {
-    /** Cells in the first answer, beside those that the difference of the counts asks for. */
+    /** Cells in the first answer, on top of two for each entry by which the counts differ. */
     static final int FIRST_CELLS = 12;
 
     /** Cells that fit into a packet; more come over a stream. */
@@ -39,36 +42,39 @@ final class Exchange {
     /** Bytes of a cell in a message, at most: a sum, a check and a count. */
     private static final int CELL_BYTES = Long.BYTES + Integer.BYTES + 5;
 
-    /** Most cells: beyond that, everything is fetched. */
-    static final int MOST_CELLS = 1 << 14;
+    /** A difference that needs more cells leads to a full fetch. */
+    static final int MAX_CELLS = 1 << 14;
 
-    /** If the numbers of entries differ by so many, everything is fetched. */
+    /** Counts that differ by more than this lead to a full fetch. */
     static final int BULK = 4096;
 
-    /** Hashes that are asked for in a packet; more are over a stream. */
+    /** Up to this many hashes are requested in a packet, more over a stream. */
     private static final int PACKET_HASHES = 24;
 
-    /** Hashes asked for at a time over a stream. */
+    /** Hashes in one request over a stream. */
     private static final int STREAM_HASHES = 8192;
 
     private static final int GROWTH = 3;
 
-    /** Bytes of an entry in a message beside its name, key and value, about. */
+    /** Approximate bytes of an entry in a message, beside its name, key and value. */
     private static final int ENTRY_BYTES = 32;
 
-    /** So many failed streams in a row are told, and each further one. */
-    private static final int FAILURES_TOLD = 3;
+    /** From this many failed streams in a row on, each failure is reported. */
+    private static final int FAILURES_TO_REPORT = 3;
 
-    /** How long a node that had to refuse entries waits before it fetches in chunks again: it would refuse them again. A guess. */
+    /**
+     * How long a node that had to refuse entries waits before its next fetch in chunks, which would bring the same
+     * entries. A guess.
+     */
     private static final long REFUSAL_PAUSE_NANOS = 10_000_000_000L;
 
-    /** Hears what another member lacks. */
+    /** Receives the result of {@link #inspect}. */
     interface Inspection {
         /**
-         * The comparison is over.
+         * Called when the comparison is over.
          *
-         * @param missing the entries that the member lacks; null if they are too many to tell
-         * @param count of entries there
+         * @param missing the entries that the member lacks; null if they are too many to list
+         * @param count how many entries the member has
          */
         void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out);
     }
@@ -84,41 +90,44 @@ final class Exchange {
         /** The stream that is awaited; 0 if a packet is. */
         long stream;
 
-        /** Whether entries came in no packet: they may be longer than packets on this way may be. */
+        /** Set when requested entries did not arrive in packets: they may be too long for the path. */
         boolean overStreams;
 
         int cells;
 
-        /** Whether more cells were asked for in a packet: that is done once, as the other side's packets may hold less than ours. */
+        /**
+         * Whether more cells were requested in a packet. That happens only once, as the other side's packets may be
+         * smaller than ours.
+         */
         boolean askedForMore;
 
-        /** Who wants to know what the other side lacks, in place of a fetch; null as a rule. */
+        /** Set if this exchange only lists what the other side lacks, and fetches nothing. */
         @Nullable Inspection inspection;
 
         /** The other side's horizon and clock. */
         StateFrame.Settled theirs = new StateFrame.Settled(0, 0, 0);
 
-        /** What is being fetched. */
+        /** Hashes of the entries that are being fetched. */
         final Set<Long> missing = new LinkedHashSet<>();
 
-        /** What is to be fetched after that. */
+        /** Hashes to fetch after those. */
         final Deque<Long> later = new ArrayDeque<>(0);
 
-        /** How many of those to ask for at a time: after a full chunk, not many more than it held. */
+        /** How many hashes to request at a time. After a full chunk, twice as many as it held. */
         int batch = STREAM_HASHES;
 
-        /** What the other side has not got. */
+        /** Entries that the other side lacks. */
         List<Entry> toGive = List.of();
 
-        /** Whether everything is fetched, and whether that began behind an entry. */
+        /** Whether this is a full fetch, and whether it resumes an earlier one. */
         boolean bulk;
 
         boolean resumed;
 
-        /** Whether the entries take more than one chunk, or may. */
+        /** Whether the entries may take more than one chunk. */
         boolean chunked;
 
-        /** Entries that have come in chunks, and that are to come in all. */
+        /** How many entries have come in chunks, and how many are expected in all. */
         int fetched;
 
         int total;
@@ -149,7 +158,7 @@ final class Exchange {
     private @Nullable OpenExchange open;
     private int lastNumber;
 
-    /** The last entry of a fetch of everything that broke off, and how many it had brought; null if there is none to resume. */
+    /** The last entry of a full fetch that broke off, or null, and how many entries that fetch had brought. */
     private @Nullable EntryId resumeAfter;
 
     private int resumeCount;
@@ -162,7 +171,7 @@ final class Exchange {
 
     private long refusedAt;
 
-    /** Members to catch up with, and for each the number of the last exchange that began too early to count. */
+    /** Members to catch up with, each with the number of the last exchange that began too early to count. */
     private final Map<String, Integer> awaited = new LinkedHashMap<>();
 
     Exchange(
@@ -209,7 +218,7 @@ final class Exchange {
         out.schedule(config.exchangeNanos() - fifth / 2 + random.delayBelow(fifth), new Timer.StateExchangeTick());
         OpenExchange running = open;
         boolean yields = pace.yields(spreading.mailed(), running != null, now);
-        // A packet may be lost, so nobody waits long for one. The driver ends a stream that is silent.
+        // A packet may be lost, so the wait for one is short. The driver times out a silent stream.
         if (running != null && (running.stream != 0 || now - running.since < config.exchangeNanos() / 2)) {
             return;
         }
@@ -231,7 +240,7 @@ final class Exchange {
         }
     }
 
-    /** The ack of that member had that sum. */
+    /** Handles the sum that a member's ack carried. */
     void onHint(Member from, long sum, long now, Outbox out) {
         if (pace.onHint(sum, now)) {
             compareWith(from, now, out);
@@ -245,7 +254,7 @@ final class Exchange {
         }
     }
 
-    /** Compares with that member, at once or at later ticks, until an exchange has brought all that it has. */
+    /** Compares with that member, at once or at later ticks, until an exchange has brought all its entries. */
     void catchUpWith(String member, long now, Outbox out) {
         awaited.put(member, lastNumber);
         forgetGone(out);
@@ -275,7 +284,7 @@ final class Exchange {
         return member != null;
     }
 
-    /** Finds out what that member lacks, and fetches nothing. It takes the place of an exchange that is under way. */
+    /** Finds out what that member lacks, and fetches nothing. Replaces any exchange that is under way. */
     void inspect(Member member, Inspection inspection, long now, Outbox out) {
         begin(member, now, out).inspection = inspection;
     }
@@ -298,9 +307,9 @@ final class Exchange {
         open = null;
     }
 
-    // ---- the side that is asked
+    // ---- the responder
 
-    /** Another member has so much. */
+    /** Answers a member's summary with this node's own if both are equal, and otherwise with cells. */
     void onSummary(Member from, StateFrame.Summary summary, long now, Outbox out) {
         pace.onSummary(summary);
         if (summary.answer()) {
@@ -315,7 +324,7 @@ final class Exchange {
             theirs.spend(sending.packet(from.address(), summary(summary.number(), true, now), out));
         } else {
             int more = Math.abs(summary.count() - table.size());
-            // Whoever has more would only send what this node is fetching anyway.
+            // A member with more entries would only send what this node is already fetching.
             boolean busy = open != null && open.chunked && summary.count() >= table.size();
             int cells = more > BULK || busy ? 0 : Math.min(packetCells(), FIRST_CELLS + 2 * more);
             theirs.spend(sending.packet(from.address(), cells(summary.number(), cells, now), out));
@@ -325,7 +334,7 @@ final class Exchange {
         }
     }
 
-    /** Cells that fit into a packet of this node. */
+    /** Returns how many cells fit into a packet of this node. */
     private int packetCells() {
         return Math.max(1, Math.min(PACKET_CELLS, sending.room() / CELL_BYTES - 2));
     }
@@ -338,25 +347,25 @@ final class Exchange {
                 table.sketch(count).cells(count));
     }
 
-    /** Another member needs more cells, in a packet. */
-    void onMoreCells(Member from, StateFrame.MoreCells wish, long now, Outbox out) {
+    /** Answers a request for more cells that came in a packet. */
+    void onMoreCells(Member from, StateFrame.MoreCells request, long now, Outbox out) {
         TokenBucket theirs = partners.budget(from, now);
         if (!theirs.open(now)) {
             counters.count(Counter.STATE_WITHHELD);
             return;
         }
         theirs.spend(
-                sending.packet(from.address(), cells(wish.number(), Math.min(wish.count(), packetCells()), now), out));
+                sending.packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
     }
 
-    /** The same over a stream. */
-    void onMoreCells(long stream, StateFrame.MoreCells wish, long now, Outbox out) {
-        sending.reply(stream, cells(wish.number(), Math.min(wish.count(), MOST_CELLS), now), out);
+    /** Answers a request for more cells that came over a stream. */
+    void onMoreCells(long stream, StateFrame.MoreCells request, long now, Outbox out) {
+        sending.reply(stream, cells(request.number(), Math.min(request.count(), MAX_CELLS), now), out);
     }
 
-    // ---- the side that has begun
+    // ---- the initiator
 
-    /** Both have the same. */
+    /** Ends the open exchange, which has found no difference. */
     private void onEqual(Member from, StateFrame.Summary answer, long now, Outbox out) {
         OpenExchange running = open;
         if (running == null
@@ -376,7 +385,7 @@ final class Exchange {
         }
     }
 
-    /** Cells have come in a packet: perhaps from the member that was asked. */
+    /** Takes cells from a packet, if the open exchange is waiting for that member. */
     void onCells(Member from, StateFrame.Cells cells, long now, Outbox out) {
         OpenExchange running = open;
         if (running != null && running.stream == 0 && running.with.name().equals(from.name())) {
@@ -384,7 +393,7 @@ final class Exchange {
         }
     }
 
-    /** The same over a stream. */
+    /** Takes cells from a stream, if the open exchange is waiting for that stream. */
     void onCells(long stream, StateFrame.Cells cells, long now, Outbox out) {
         OpenExchange running = open;
         if (running != null && running.stream == stream) {
@@ -395,13 +404,13 @@ final class Exchange {
 
     private void onCells(OpenExchange running, StateFrame.Cells cells, long now, Outbox out) {
         int size = cells.cells().size();
-        if (running.number != cells.number() || size < running.cells || size > MOST_CELLS) {
+        if (running.number != cells.number() || size < running.cells || size > MAX_CELLS) {
             return;
         }
         running.theirs = cells.settled();
         syncPoints.hear(running.with.name(), cells.settled(), now);
         if (cells.cells().isEmpty()) {
-            tooMuch(running, cells.count(), now, out);
+            onNoCells(running, cells.count(), now, out);
             return;
         }
         running.cells = size;
@@ -419,8 +428,8 @@ final class Exchange {
         }
     }
 
-    /** The other side holds that cells are no use. If it has less, it will ask for everything itself. */
-    private void tooMuch(OpenExchange running, int count, long now, Outbox out) {
+    /** Handles an answer without cells. If the other side has fewer entries, it starts a full fetch itself. */
+    private void onNoCells(OpenExchange running, int count, long now, Outbox out) {
         if (count > table.size() || running.inspection != null) {
             fetchAll(running, count, now, out);
         } else {
@@ -429,8 +438,8 @@ final class Exchange {
     }
 
     private void askForMore(OpenExchange running, int count, long now, Outbox out) {
-        int next = Math.max(PACKET_CELLS, Math.min(MOST_CELLS, running.cells * GROWTH));
-        if (running.cells >= MOST_CELLS) {
+        int next = Math.max(PACKET_CELLS, Math.min(MAX_CELLS, running.cells * GROWTH));
+        if (running.cells >= MAX_CELLS) {
             fetchAll(running, count, now, out);
         } else if (running.cells < PACKET_CELLS && !running.askedForMore) {
             running.askedForMore = true;
@@ -443,7 +452,7 @@ final class Exchange {
         }
     }
 
-    /** What a fetch of everything would waste at most: the entries that are here. */
+    /** Returns the size of this node's entries in messages, which is the most that a full fetch can waste. */
     private long bytesInMessages() {
         return table.bytes() - (long) table.size() * (Entry.OVERHEAD_BYTES - ENTRY_BYTES);
     }
@@ -485,7 +494,7 @@ final class Exchange {
         }
     }
 
-    /** An entry has come, on whatever way. */
+    /** Notes that an entry has arrived, through this exchange or otherwise. */
     void arrived(long hash, long now, Outbox out) {
         OpenExchange running = open;
         if (running != null && running.missing.remove(hash) && running.missing.isEmpty() && running.stream == 0) {
@@ -493,7 +502,7 @@ final class Exchange {
         }
     }
 
-    /** Everything has come: what the other side has not got, and has not been given meanwhile, goes there. */
+    /** Ends a completed fetch, and sends the other side the entries that it lacks. */
     private void give(OpenExchange running, long now, Outbox out) {
         open = null;
         pace.onCaughtUp();
@@ -519,7 +528,7 @@ final class Exchange {
         }
     }
 
-    /** The other side had nothing that has not come here. */
+    /** Records that this node has received everything that the other side had. */
     private void caughtUp(OpenExchange running, long now, Outbox out) {
         failures = 0;
         resumeAfter = null;
@@ -534,7 +543,7 @@ final class Exchange {
         }
     }
 
-    /** Cells are of no use: fetches all of the other side's {@code count} entries. */
+    /** Fetches all of the other side's {@code count} entries, because the difference is too large for cells. */
     private void fetchAll(OpenExchange running, int count, long now, Outbox out) {
         if (running.inspection != null) {
             open = null;
@@ -554,14 +563,14 @@ final class Exchange {
         return refused && now - refusedAt < REFUSAL_PAUSE_NANOS;
     }
 
-    /** Entries have come over a stream, of an exchange or because they were large. */
+    /** Merges a chunk that the open exchange has fetched, or that brings large entries. */
     void onChunk(long stream, StateFrame.Chunk chunk, long now, Outbox out) {
         OpenExchange running = open != null && open.stream == stream ? open : null;
-        Address teller = running == null ? null : running.with.address();
+        Address sender = running == null ? null : running.with.address();
         int hops = running != null && running.bulk ? StateFrame.Pushed.OLD : StateFrame.Pushed.OLD - 1;
         int asked = running == null ? 0 : running.missing.size();
         for (Entry entry : chunk.entries()) {
-            receiver.receive(teller, entry, hops, now, out);
+            receiver.receive(sender, entry, hops, now, out);
         }
         if (running == null) {
             return;
@@ -598,7 +607,7 @@ final class Exchange {
             running.batch = Math.min(STREAM_HASHES, 2 * chunk.entries().size());
             running.overStreams = true;
         }
-        // What the other side no longer has, it has something greater for: the next exchange finds it.
+        // An entry that did not come was replaced at the other side. The next exchange finds its successor.
         running.missing.clear();
         running.total = running.fetched + running.later.size();
         if (!running.later.isEmpty()) {
@@ -613,29 +622,29 @@ final class Exchange {
         out.emit(new Event.StateProgress(running.fetched, running.total, false));
     }
 
-    /** A stream has brought nothing. */
+    /** Fails the open exchange if it was waiting for that stream. */
     void onFailed(long stream, StreamFailure failure, Outbox out) {
         OpenExchange running = open;
         if (running != null && running.stream == stream) {
             fail();
-            if (++failures >= FAILURES_TOLD) {
+            if (++failures >= FAILURES_TO_REPORT) {
                 out.emit(new Event.StateFetchFailed(running.with.name(), failure, failures));
             }
         }
     }
 
-    /** Whether the exchange under way is fetching that entry over a stream. */
+    /** Returns whether the open exchange is fetching that entry over a stream. */
     boolean isOnItsWay(long hash) {
         return open != null && open.stream != 0 && open.missing.contains(hash);
     }
 
-    /** Whether the exchange under way waits for a stream. */
+    /** Returns whether the open exchange is waiting for a stream. */
     boolean streaming() {
         return open != null && open.stream != 0;
     }
 
-    /** Whether entries are being fetched in chunks, or the last attempt broke off and has not failed again and again. */
+    /** Returns whether a fetch in chunks is under way, or a failed one is likely to be retried with success. */
     boolean fetching() {
-        return (open != null && open.chunked) || (failures > 0 && failures < FAILURES_TOLD && partners.count(1) > 0);
+        return (open != null && open.chunked) || (failures > 0 && failures < FAILURES_TO_REPORT && partners.count(1) > 0);
     }
 }

@@ -7,16 +7,16 @@ package dev.hearsay.core.state;
  * ends them.
  */
 final class ExchangePace {
-    /** More entries a second by mail are a flood. */
+    /** Mail counts as a flood above this many entries a second. */
     private static final int FLOOD_RATE = 4096;
 
-    /** The pause between exchanges in a flood. */
+    /** The pause between exchanges in a flood, in intervals. */
     private static final int FLOOD_INTERVALS = 4;
 
-    /** The longest pause, and how many exchanges a grace period has at least. Members of earlier releases rely on both. */
-    private static final long LONGEST_PAUSE_NANOS = 30_000_000_000L;
+    /** The longest pause, and the fewest exchanges in a grace period. Members of earlier releases rely on both. */
+    private static final long MAX_PAUSE_NANOS = 30_000_000_000L;
 
-    private static final int LEAST_EXCHANGES_PER_GRACE = 32;
+    private static final int MIN_EXCHANGES_PER_GRACE = 32;
 
     private final StateTable table;
     private final UnreplicatedWrites unreplicated;
@@ -24,27 +24,27 @@ final class ExchangePace {
     private final long longestPause;
     private final long interval;
 
-    /** Otherwise writes spread by exchanges alone, and every pause would delay them. */
+    /** Whether writes are pushed. Otherwise they spread by exchanges alone, and every pause would delay them. */
     private final boolean pushes;
 
-    /** How long an equal hint counts. */
+    /** How long a matching hint stays valid. */
     private final long hintNanos;
 
     private long hintedUntil;
     private long begunAt;
 
-    /** When an exchange began or was seen open last. */
+    /** When an exchange last began or was last seen open. */
     private long activeAt;
 
-    /** How many entries had been mailed, and when, as {@link #yields} was asked last. */
+    /** The count of mailed entries at the last call of {@link #yields}, and the time of that call. */
     private long mail;
 
     private long mailAt;
 
-    /** Whether any exchange has come to its end. A newcomer's must not wait. */
+    /** Whether any exchange has completed. A newcomer must not postpone its first. */
     private boolean caughtUp;
 
-    /** From the beginning of the last exchange to the next; 0 while there is a reason to compare. */
+    /** Time from the start of the last exchange to the next; 0 while there is a reason to compare. */
     private long pause;
 
     /** Whether the last exchange found no difference. */
@@ -52,18 +52,18 @@ final class ExchangePace {
 
     private long comparedSum;
 
-    /** Whether there is shared state in this pool, or may have been. */
+    /** Whether this pool has shared state, or may have had some. */
     private boolean used;
 
-    /** The pace of a node that gets about one ack each protocol period. */
+    /** Creates the pace for a node that gets about one ack each protocol period. */
     ExchangePace(StateContext context, UnreplicatedWrites unreplicated, OtherClocks clocks, long periodNanos) {
         this.table = context.table();
         this.unreplicated = unreplicated;
         this.clocks = clocks;
         this.interval = context.config().exchangeNanos();
         this.longestPause = Math.min(
-                Math.max(5 * interval / 2, LONGEST_PAUSE_NANOS),
-                context.config().graceNanos() / LEAST_EXCHANGES_PER_GRACE);
+                Math.max(5 * interval / 2, MAX_PAUSE_NANOS),
+                context.config().graceNanos() / MIN_EXCHANGES_PER_GRACE);
         this.hintNanos = 2 * Math.max(interval, periodNanos);
         StateConfig.Mode mode = context.config().mode();
         this.pushes = mode == StateConfig.Mode.PUSH || mode == StateConfig.Mode.PUSH_THEN_PULL;
@@ -75,7 +75,7 @@ final class ExchangePace {
         begunAt = now;
     }
 
-    /** Whether no exchange is needed at this moment. */
+    /** Returns whether no exchange is needed at this moment. */
     boolean rests(long now) {
         used |= table.size() > 0;
         if (now - hintedUntil >= 0) {
@@ -88,11 +88,12 @@ final class ExchangePace {
     }
 
     /**
-     * Whether to begin no exchange at this tick because of a flood of mail. It would find mostly what is on its way. Fetching that puts a busy
-     * node further behind, which makes the next difference larger.
+     * Samples the rate of mail, and returns whether to skip this tick's exchange because of a flood. The exchange would
+     * mostly find entries that are already on their way. Fetching them puts a busy node further behind, which makes the
+     * next difference larger.
      *
-     * @param allMail entries that have ever come or gone by mail
-     * @param underWay whether the last exchange is still open: those of a node that is behind take seconds
+     * @param allMail how many entries have ever come or gone by mail
+     * @param underWay whether the last exchange is still open, which takes seconds at a node that is behind
      */
     boolean yields(long allMail, boolean underWay, long now) {
         activeAt = underWay ? now : activeAt;
@@ -102,7 +103,9 @@ final class ExchangePace {
         return flood && caughtUp && now - activeAt < Math.min(FLOOD_INTERVALS * interval, longestPause);
     }
 
-    /** An ack has that sum. Returns whether to compare with its sender at once, which is only to end a pause. */
+    /**
+     * Notes the sum in an ack. Returns whether to compare with its sender at once, which happens only to end a pause.
+     */
     boolean onHint(long sum, long now) {
         if (sum == table.sum()) {
             hintedUntil = now + hintNanos;
@@ -113,16 +116,16 @@ final class ExchangePace {
         return paused;
     }
 
-    /** A member begins an exchange or answers one. */
+    /** Notes a summary with which another member begins or answers an exchange. */
     void onSummary(StateFrame.Summary summary) {
-        // An older member with a horizon has to hear how far it may advance it.
+        // A member of an earlier release that has a horizon must hear how far it may advance it.
         used |= summary.settled().horizon() > 0;
         if (summary.sum() != table.sum()) {
             pause = 0;
         }
     }
 
-    /** This node begins an exchange. */
+    /** Notes that this node begins an exchange. */
     void onBegin(long now) {
         begunAt = now;
         activeAt = now;
@@ -130,12 +133,12 @@ final class ExchangePace {
         equal = false;
     }
 
-    /** That exchange has fetched what was missing. */
+    /** Notes that the exchange has fetched what was missing. */
     void onCaughtUp() {
         caughtUp = true;
     }
 
-    /** That exchange has found no difference. */
+    /** Notes that the exchange has found no difference, and doubles the pause. */
     void onEqual() {
         caughtUp = true;
         equal = true;

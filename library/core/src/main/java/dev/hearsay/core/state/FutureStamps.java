@@ -5,19 +5,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions whose stamps are further ahead than clocks can be apart. Some are in the table after clocks were ahead and have been set back. Such
- * a version gives way to whatever was written since, which has a lesser stamp. Whoever still has it is told to give it up; should it be taken
- * one day all the same, what stands in its place is given a greater stamp.
+ * Keeps a version that was stamped by a wrong clock from overriding all later writes.
+ *
+ * <p>A's clock is a day ahead when A writes a key, and is then set back. B writes the same key afterwards, with a
+ * lesser stamp. A's version gives way to B's, and members that still hold it are told to drop it. If it is merged again
+ * after all, once the clocks have reached its stamp, B's version is written again with a greater one.
  */
 final class FutureStamps {
-    /** How many that gave way are remembered: the oldest is forgotten. */
-    private static final int MOST = 1 << 16;
+    /** How many versions that gave way are remembered. Beyond that, the oldest is forgotten. */
+    private static final int MAX_REMEMBERED = 1 << 16;
 
     private final HybridClock clock;
     private final long skewMillis;
     private final OtherClocks others;
 
-    /** By hash. */
+    /** Hashes of the versions that gave way. */
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
     FutureStamps(StateContext context, OtherClocks others) {
@@ -26,43 +28,46 @@ final class FutureStamps {
         this.others = others;
     }
 
-    /** The greatest stamp that is not too far ahead. */
+    /** Returns the greatest acceptable stamp: the wall time plus the allowed skew. */
     long latest(long now) {
         return HybridClock.at(clock.wallMillis(now) + skewMillis);
     }
 
-    /** Whether a version is stamped further ahead than that. */
+    /** Returns whether a version is stamped after {@link #latest}. */
     boolean isAhead(Entry entry, long now) {
         long latest = latest(now);
         return entry.stamp() > latest || entry.time() > latest;
     }
 
-    /** Whether this version gives way to another with a lesser stamp. */
+    /** Returns whether {@code known} gives way to {@code entry}, although that has a lesser stamp. */
     boolean yields(Entry known, Entry entry, long now) {
         return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt())) && canGoNow(known, now);
     }
 
-    /** An entry has taken the place of another. */
+    /** Remembers {@code before} if it was replaced by a lesser stamp. */
     void replaced(@Nullable Entry before, Entry entry) {
         if (before != null && before.stamp() > entry.stamp()) {
             gaveWay.add(before.hash());
-            if (gaveWay.size() > MOST) {
+            if (gaveWay.size() > MAX_REMEMBERED) {
                 gaveWay.remove(gaveWay.iterator().next());
             }
         }
     }
 
-    /** Whether this has given way here, and still has to: it is ahead, or seems not to be because this node's clock is. */
+    /** Returns whether this version gave way earlier and still has to: it is ahead, or this node's own clock may be. */
     boolean givesWay(Entry entry, long now) {
         return !gaveWay.isEmpty() && gaveWay.contains(entry.hash()) && (isAhead(entry, now) || others.mayBeAhead(now));
     }
 
-    /** Whether this had given way, and has been taken again: says so once. */
+    /**
+     * Returns whether this version, which has just been merged, gave way earlier. Forgets it, so it returns true only
+     * once.
+     */
     boolean isBack(Entry entry) {
         return !gaveWay.isEmpty() && gaveWay.remove(entry.hash());
     }
 
-    /** Whether this version can be given up: this node's clock is right, and others can have something later for it. */
+    /** Returns whether this version may be dropped: it is ahead of a clock that most members agree with. */
     boolean canGoNow(Entry known, long now) {
         return isAhead(known, now) && others.agree(now);
     }

@@ -13,14 +13,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees that a member that stays has everything, before this node leaves.
+ * Gives this node's entries to a member that stays, the heir, before the node leaves.
  *
- * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has left. So the node
- * compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer is the receipt. A member that is leaving
- * itself, or has no room, says so in its reply, and the node turns to another.
+ * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
+ * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
+ * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
  *
- * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far behind fetches the rest by
- * itself, and the node waits while that makes progress.
+ * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
+ * behind fetches the rest by itself, and the node waits while that makes progress.
  */
 final class Handoff {
     /** How long the handoff goes on without progress: as long as a stream may be silent by default. */
@@ -30,7 +30,7 @@ final class Handoff {
     private static final long TICK_NANOS = 300_000_000;
 
     private enum Step {
-        /** The node does not leave. */
+        /** The node is not leaving. */
         STAYING,
         /** A comparison with the heir is under way, or the next tick begins one. */
         COMPARING,
@@ -50,7 +50,7 @@ final class Handoff {
     /** Members that will not keep what they are offered. */
     private final Set<String> unfit = new LinkedHashSet<>();
 
-    /** What the heir lacks, and of that what is on its way. */
+    /** The entries that the heir lacks, and the chunk that is on its way. */
     private final Deque<Entry> lacking = new ArrayDeque<>(0);
 
     private List<Entry> offered = List.of();
@@ -61,7 +61,7 @@ final class Handoff {
     /** Whether the heir has everything once it has {@link #lacking}. */
     private boolean whole;
 
-    /** Whether another member was there to be asked. */
+    /** Whether there was any member to ask. */
     private boolean asked;
 
     /** How long the next comparison waits for a packet. It grows, for slow networks. */
@@ -87,12 +87,15 @@ final class Handoff {
         this.exchange = exchange;
     }
 
-    /** Whether this node is leaving, and so cannot inherit. */
+    /** Returns whether this node is leaving, and so cannot be another's heir. */
     boolean begun() {
         return step != Step.STAYING;
     }
 
-    /** Begins, or shortens the time of the handoff under way. {@link Event.StateHandedOff} follows within the limit. */
+    /**
+     * Begins the handoff, or shortens the limit of the one under way. {@link Event.StateHandedOff} follows within the
+     * limit.
+     */
     void begin(long limit, long now, Outbox out) {
         if (underWay()) {
             limitNanos = Math.min(limitNanos - (now - begunAt), limit);
@@ -112,7 +115,7 @@ final class Handoff {
         if (!underWay()) {
             return;
         }
-        // The driver ends a stream that is silent.
+        // The driver times out a silent stream.
         boolean streaming = step == Step.OFFERING || exchange.streaming();
         if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
             end(false, out);
@@ -206,12 +209,12 @@ final class Handoff {
         }
     }
 
-    /** Another member has fetched a chunk from this node. */
+    /** Counts another member's fetch from this node as progress. */
     void onFetched(long now) {
         progressAt = now;
     }
 
-    /** A stream has failed: the next tick tries again. */
+    /** Lets the next tick try again if the offer's stream has failed. */
     void onFailed(long failed) {
         if (step == Step.OFFERING && failed == stream) {
             step = Step.COMPARING;

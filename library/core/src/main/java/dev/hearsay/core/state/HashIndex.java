@@ -7,13 +7,13 @@ import java.util.BitSet;
 import java.util.function.LongConsumer;
 
 /**
- * The hash of the entry in each slot of a table, and the slot of each hash.
+ * Maps the slots of a table to the hashes of their entries, and back.
  *
- * <p>A hash that is replaced stays in the index until that is built anew, because taking it out would wait for memory once more. A search
- * checks what it finds against the slot.
+ * <p>A replaced hash stays in the index until the next rebuild, because removing it would cost another cache miss. A
+ * search therefore checks each hit against the slot.
  */
 final class HashIndex {
-    /** So many cells may always be outdated, so that a small index is not built anew with each change. */
+    /** Outdated cells that are always tolerated, so that a small index is not rebuilt at each change. */
     private static final int SLACK = 16;
 
     private final long seed;
@@ -27,7 +27,7 @@ final class HashIndex {
         this.seed = seed;
     }
 
-    /** The slot with that hash, or {@link SlotIndex#NONE}. */
+    /** Returns the slot with that hash, or {@link SlotIndex#NONE}. */
     int slot(long hash) {
         for (int cell = index.first(tag(hash)); cell != SlotIndex.NONE; cell = index.next(cell)) {
             int slot = index.slot(cell);
@@ -49,7 +49,7 @@ final class HashIndex {
             taken.set(slot);
         }
         bySlot[slot] = hash;
-        // By the room, not by the entries: clearing a large index for a few of them would cost too much.
+        // The threshold follows the capacity: clearing a large index that holds few entries would cost too much.
         if (outdated > bySlot.length / 3 + SLACK) {
             rebuild();
         } else {
@@ -63,7 +63,7 @@ final class HashIndex {
         outdated++;
     }
 
-    /** Reads the memory that setting this hash will need, and returns a number that means nothing. */
+    /** Pulls the memory that setting this hash will need into the cache. The result is meaningless. */
     int prefetch(long hash) {
         return index.prefetch(tag(hash));
     }

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.RandomAccess;
 import java.util.function.LongPredicate;
 
-/** A list of hashes without an object for each. Through {@link List} it is read-only. */
+/** A list of hashes without boxing. It is read-only through {@link List}. */
 public final class Hashes extends AbstractList<Long> implements RandomAccess {
     private static final long[] NONE = {};
     private static final int FIRST_ROOM = 8;
@@ -15,7 +15,6 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
     private long[] hashes;
     private int size;
 
-    /** An empty list. */
     Hashes() {
         hashes = NONE;
     }
@@ -26,7 +25,7 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
         this.size = hashes.length;
     }
 
-    /** The list itself if it is one of these, else a copy. */
+    /** Returns the list itself if it is a {@code Hashes}, and otherwise a copy. */
     public static Hashes of(List<Long> list) {
         if (list instanceof Hashes same) {
             return same;
@@ -43,12 +42,12 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
         hashes[size++] = hash;
     }
 
-    /** Empties the list and keeps its room. */
+    /** Empties the list and keeps its capacity. */
     void reset() {
         size = 0;
     }
 
-    /** A copy of a part. */
+    /** Returns a copy of a range. */
     Hashes slice(int from, int to) {
         return new Hashes(Arrays.copyOfRange(hashes, from, Math.min(to, size)));
     }
@@ -64,7 +63,7 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
         size = kept;
     }
 
-    /** As {@link #get}, without a box. */
+    /** Returns a hash without boxing it. */
     public long at(int index) {
         return hashes[Objects.checkIndex(index, size)];
     }

@@ -10,19 +10,20 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The entries that a node still tells others of: of each writer the oldest first, and one writer after the other, so that one who
- * writes much does not silence the rest. It holds at most {@value #MOST} entries: when it is full, the one told most often makes room, and
- * an exchange has to find it.
+ * The entries that a node is still spreading. Writers take turns, each with its oldest entry first, so that a busy
+ * writer does not starve the rest.
+ *
+ * <p>The queue holds at most {@value #MAX_ENTRIES} entries. When it is full, it drops the one that has had the most
+ * rounds, and leaves that to an exchange.
  */
 final class HotQueue {
-    /** How many entries are told of at a time. */
-    static final int MOST = 8192;
+    static final int MAX_ENTRIES = 8192;
 
-    /** An entry that is told of. */
+    /** An entry that is being spread. */
     static final class HotEntry {
         final Entry entry;
 
-        /** Hands it has gone through. */
+        /** How many hops it has travelled. */
         final int hops;
 
         /** Whether this node has written it. */
@@ -40,7 +41,7 @@ final class HotQueue {
             this.own = own;
         }
 
-        /** Its size in a message, computed once for all rounds. */
+        /** Returns its size in a message, computed once for all rounds. */
         int bytes(Sending sending) {
             if (bytes == 0) {
                 bytes = sending.bytes(entry);
@@ -48,7 +49,7 @@ final class HotQueue {
             return bytes;
         }
 
-        /** How often it has been told of here. */
+        /** Returns in how many rounds this node has pushed or announced it. */
         int rounds() {
             return rounds;
         }
@@ -56,18 +57,17 @@ final class HotQueue {
 
     private final Map<Long, Deque<HotEntry>> byWriter = new LinkedHashMap<>();
 
-    /** In the order in which they came: so the oldest of a writer is found at once when they are dropped. */
+    /** In order of arrival, so that dropping entries finds each at the head of its writer's queue. */
     private final Map<EntryId, HotEntry> byId = new LinkedHashMap<>();
 
-    /** Bytes of this node's own entries that have not been told of yet. */
     private long backlog;
 
-    /** Bytes of this node's own entries that have not been told of yet. */
+    /** Returns the bytes of this node's own entries that have not had their first round. */
     long backlog() {
         return backlog;
     }
 
-    /** It has been told of once more. */
+    /** Counts a round for the entry. */
     void told(HotEntry hot) {
         if (hot.rounds++ == 0 && hot.own) {
             backlog -= hot.entry.bytes();
@@ -78,18 +78,18 @@ final class HotQueue {
         return byId.size();
     }
 
-    /** Whether this version is told of. */
+    /** Returns whether this version is in the queue. */
     boolean holds(Entry entry) {
         return hops(entry) >= 0;
     }
 
-    /** Hands through which this version has gone; -1 if it is not told of. */
+    /** Returns how many hops this version has travelled; -1 if it is not in the queue. */
     int hops(Entry entry) {
         HotEntry hot = byId.get(entry.id());
         return hot != null && hot.entry.hash() == entry.hash() ? hot.hops : -1;
     }
 
-    /** Tells of an entry, in place of an older version. Returns whether another had to make room. */
+    /** Adds an entry in place of any older version. Returns whether another entry was dropped to make room. */
     boolean add(HotEntry hot) {
         HotEntry before = byId.put(hot.entry.id(), hot);
         if (before != null) {
@@ -98,7 +98,7 @@ final class HotQueue {
         backlog += hot.own ? hot.entry.bytes() : 0;
         byWriter.computeIfAbsent(hot.entry.writer(), writer -> new ArrayDeque<>())
                 .addLast(hot);
-        if (byId.size() <= MOST) {
+        if (byId.size() <= MAX_ENTRIES) {
             return false;
         }
         HotEntry most = null;
@@ -112,7 +112,10 @@ final class HotQueue {
         return true;
     }
 
-    /** All that is told of: the oldest of each writer, then the second of each, and so on. The writers take turns at being first. */
+    /**
+     * Returns all entries: the oldest of each writer, then the second of each, and so on. Each call starts with the
+     * next writer.
+     */
     List<HotEntry> inTurn() {
         List<Iterator<HotEntry>> queues = new ArrayList<>();
         for (Deque<HotEntry> queue : byWriter.values()) {
@@ -141,7 +144,7 @@ final class HotQueue {
         }
     }
 
-    /** Drops what has been told of often enough. */
+    /** Drops the entries that have had enough rounds. */
     void removeIf(Predicate<HotEntry> enough) {
         for (Iterator<HotEntry> all = byId.values().iterator(); all.hasNext(); ) {
             HotEntry hot = all.next();

@@ -1,20 +1,21 @@
 package dev.hearsay.core.state;
 
 /**
- * A hybrid logical clock (Kulkarni et al. 2014): close to the time of day, and later than everything heard. Of two writes of which
- * one knew of the other, the later one has the greater stamp, however wrong the clocks are.
+ * A hybrid logical clock (Kulkarni et al. 2014). It stays close to the wall clock, but is later than every stamp that
+ * it has seen. A write therefore gets a greater stamp than all writes that its writer knew of, however wrong the clocks
+ * are.
  *
- * <p>A stamp is a number of 64 bits: milliseconds since 1970 in the upper 48, a counter in the lower 16. When the counter is used
- * up, it runs into the milliseconds.
+ * <p>A stamp has 64 bits: milliseconds since 1970 in the upper 48, a counter in the lower 16. A counter that overflows
+ * carries into the milliseconds.
  */
 public final class HybridClock {
     /** Bits of the counter. */
     static final int COUNTER_BITS = 16;
 
     /** The last millisecond since 1970 that a stamp can hold. */
-    static final long MOST_MILLIS = Long.MAX_VALUE >>> COUNTER_BITS;
+    static final long MAX_MILLIS = Long.MAX_VALUE >>> COUNTER_BITS;
 
-    /** A wall clock that goes otherwise than the monotonic one by no more than that has not been set. */
+    /** The wall clock counts as set when it moves against the monotonic clock by more than this. */
     private static final long STEP_NANOS = 1_000_000_000;
 
     private long wallOffsetNanos;
@@ -24,17 +25,17 @@ public final class HybridClock {
     private long beforeJump;
     private int steps;
 
-    /** The stamp at the beginning of a millisecond since 1970. */
+    /** Returns the first stamp of a millisecond since 1970. */
     public static long at(long wallMillis) {
         return wallMillis << COUNTER_BITS;
     }
 
-    /** The milliseconds since 1970 of a stamp. */
+    /** Returns a stamp's milliseconds since 1970. */
     public static long millis(long stamp) {
         return stamp >>> COUNTER_BITS;
     }
 
-    /** The driver has looked at its wall clock: from now on the time of day is counted from there. */
+    /** Takes the driver's reading of the wall clock, from which the wall time is counted until the next reading. */
     public void set(long wallMillis, long now) {
         long offset = wallMillis * 1_000_000 - now;
         if (offset < wallOffsetNanos - STEP_NANOS) {
@@ -48,53 +49,56 @@ public final class HybridClock {
         wallOffsetNanos = offset;
     }
 
-    /** How often the wall clock has been set, at the start for the first time, or the monotonic one has stood still with the machine. */
+    /**
+     * Returns how often the wall clock has jumped. The first reading counts, and so does a suspended machine, whose
+     * monotonic clock stands still.
+     */
     int steps() {
         return steps;
     }
 
-    /** When the wall clock was last set back, on the monotonic clock; 0 if never. */
+    /** Returns when the wall clock was last set back, on the monotonic clock; 0 if never. */
     long setBackAt() {
         return setBackAt;
     }
 
-    /** By how much. */
+    /** Returns by how much the wall clock was last set back. */
     long setBackMillis() {
         return setBackNanos / 1_000_000;
     }
 
-    /** The latest stamp given or heard before the wall clock was last set forward. */
+    /** Returns the latest stamp issued or seen before the wall clock was last set forward. */
     long beforeJump() {
         return beforeJump;
     }
 
-    /** The stamps given were ahead of the true time: the next comes after that one. */
+    /** Moves the clock back to that stamp, after it has issued stamps ahead of the true time. */
     void goBackTo(long stamp) {
         last = stamp;
     }
 
-    /** The latest stamp given or heard. */
+    /** Returns the latest stamp issued or seen. */
     long last() {
         return last;
     }
 
-    /** The time of day in milliseconds since 1970, as this machine has it. */
+    /** Returns this machine's wall time, in milliseconds since 1970. */
     public long wallMillis(long now) {
         return (wallOffsetNanos + now) / 1_000_000;
     }
 
-    /** A stamp that this clock has not given before, later than all it has given and heard. */
+    /** Issues a stamp that is later than all that this clock has issued or seen. */
     public long next(long now) {
         last = Math.max(last + 1, at(wallMillis(now)));
         return last;
     }
 
-    /** The clock is at least there from now on. */
+    /** Advances the clock to at least that stamp. */
     public void witness(long stamp) {
         last = Math.max(last, stamp);
     }
 
-    /** The latest stamp given or heard, or the time of day if that is later. */
+    /** Returns the latest stamp issued or seen, or the wall time if that is later. */
     public long time(long now) {
         return Math.max(last, at(wallMillis(now)));
     }

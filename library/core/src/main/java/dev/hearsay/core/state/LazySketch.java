@@ -1,12 +1,12 @@
 package dev.hearsay.core.state;
 
 /**
- * The {@link Sketch} of a table, brought up to date when an exchange needs it. Changes cost less in a batch, while the cells are in the
- * processor's cache. If there were more changes than there are entries, it costs less to begin anew.
+ * The {@link Sketch} of a table, brought up to date when an exchange needs it. Changes cost less in a batch, while the
+ * cells are in the processor's cache. If there were more changes than there are entries, it is rebuilt instead.
  */
 final class LazySketch {
     /** Changes that may wait. It bounds their memory, and how long catching up keeps the node busy. */
-    static final int MOST_WAITING = 1 << 14;
+    static final int MAX_WAITING = 1 << 14;
 
     private final StateTable entries;
     private Sketch sketch;
@@ -16,7 +16,7 @@ final class LazySketch {
     /** Whether changes have gone unrecorded. */
     private boolean outdated;
 
-    /** @param entries empty as yet; it reports each change */
+    /** @param entries a table that is still empty, and will report each change */
     LazySketch(StateTable entries, int cells) {
         this.entries = entries;
         this.sketch = new Sketch(cells);
@@ -30,7 +30,10 @@ final class LazySketch {
         note(removed, hash);
     }
 
-    /** At least so many cells. They are kept from then on: while writes keep coming, every exchange needs about as many. */
+    /**
+     * Returns a sketch with at least that many cells. It never shrinks: while writes keep coming, every exchange needs
+     * about as many.
+     */
     Sketch get(int cells) {
         if (outdated || cells > sketch.size()) {
             sketch = new Sketch(Math.max(cells, sketch.size()));
@@ -51,7 +54,7 @@ final class LazySketch {
         if (waiting() > entries.size()) {
             outdated = true;
             forgetChanges();
-        } else if (waiting() == MOST_WAITING) {
+        } else if (waiting() == MAX_WAITING) {
             catchUp();
         }
     }

@@ -9,23 +9,24 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of an entry that this node hears of, or writes: the one way into the table.
+ * Decides what happens to an entry that this node receives or writes. It is the only way into the table.
  *
- * <p>An entry goes for a greater version or for its expiry, never for being old or unknown to others. Whatever else has to go, because it is
- * damaged or stamped ahead of the clock, is first told with {@link Event.StateSetAside}.
+ * <p>An entry is removed for a greater version or for its expiry, never for being old or unknown to others. An entry
+ * that has to go for another reason, because it is damaged or stamped ahead of the clock, is first reported with {@link
+ * Event.StateSetAside}.
  */
 final class Merging {
-    /** What became of it. */
+    /** The result of a merge. */
     enum Outcome {
         /** It is in the table now. */
         TAKEN,
-        /** It, or a greater one, had been there before. */
+        /** The table already had this version or a greater one. */
         KNOWN,
-        /** It says nothing any more, and that is long ago. */
+        /** It was deleted or expired before the horizon. */
         OVER,
-        /** It is stamped ahead of the clock, and something later with a lesser stamp is in its place. */
+        /** It is stamped ahead of the clock, and a later write with a lesser stamp has replaced it. */
         GAVE_WAY,
-        /** It was not taken, although it might be right: there is no room, or something is wrong with it. */
+        /** It was refused, because there is no room or because it fails a check. */
         REFUSED
     }
 
@@ -54,12 +55,12 @@ final class Merging {
         this.future = future;
     }
 
-    /** The stamp up to which tombstones and expired entries have been dropped; 0 if none were. */
+    /** Returns the stamp up to which tombstones and expired entries have been dropped; 0 if none were. */
     long horizon() {
         return horizon;
     }
 
-    /** Drops what was over at that stamp, and takes nothing of the kind again. */
+    /** Advances the horizon to that stamp, and drops what was deleted or expired by then. */
     void dropUpTo(long stamp, Outbox out) {
         horizon = Math.max(horizon, stamp);
         for (Entry first = table.firstEnding(); first != null && first.over() <= horizon; first = table.firstEnding()) {
@@ -67,7 +68,7 @@ final class Merging {
         }
     }
 
-    /** Puts tombstones in the place of entries that had expired at that stamp. */
+    /** Replaces the entries that had expired by that stamp with tombstones. */
     void buryExpired(long stamp, Outbox out) {
         for (Entry first = table.firstExpiring();
                 first != null && first.over() <= stamp;
@@ -76,27 +77,29 @@ final class Merging {
         }
     }
 
-    /** The clock that the horizon came from was wrong. */
+    /** Resets the horizon, because it came from a wrong clock. */
     void forgetHorizon() {
         horizon = 0;
     }
 
-    /** An earlier process of this node may have dropped tombstones up to that stamp. */
+    /** Notes that an earlier process of this node may have dropped tombstones up to that stamp. */
     void restoreHorizon(long stamp) {
         earlierHorizon = stamp;
     }
 
-    /** How often this node has not taken an entry that others have: then it does not know everything. */
+    /** Returns how often this node has refused an entry. An exchange during which this grows is incomplete. */
     int refusals() {
         return refusals;
     }
 
-    /** An entry from another node. */
+    /** Merges an entry from another node. */
     Outcome merge(Entry entry, long now, Outbox out) {
         return merge(entry, true, now, out);
     }
 
-    /** An entry from this node's store. It is taken even above the limits, which may be lower than when it was stored. */
+    /**
+     * Merges an entry from this node's store, even above the limits, which may have been lowered since it was stored.
+     */
     Outcome restore(Entry entry, long now, Outbox out) {
         return merge(entry, false, now, out);
     }
@@ -144,8 +147,9 @@ final class Merging {
     }
 
     /**
-     * Whether a tombstone is an older member's guess about that version. Such members guess only about old versions. A young one has met a
-     * concurrent deletion with the same stamp, which wins here as it does there.
+     * Returns whether a member of an earlier release made the tombstone up for that version. Such members do that only
+     * for old versions. A young one has met a concurrent deletion with the same stamp, which wins here as it does
+     * there.
      */
     private boolean isInferred(Entry tombstone, Entry version, long now) {
         return tombstone.forgets(version)
@@ -162,7 +166,7 @@ final class Merging {
         }
     }
 
-    /** Others have something later than that version, with a lesser stamp: it can come when this one is gone. */
+    /** Drops a version that is stamped ahead, to make way for the later write with a lesser stamp that others have. */
     private void giveUp(Entry version, long now, Outbox out) {
         Entry known = table.find(version.id());
         if (known != null && known.stamp() == version.stamp() && future.canGoNow(known, now)) {
@@ -171,7 +175,7 @@ final class Merging {
         }
     }
 
-    /** An entry that has been checked. */
+    /** Puts an entry into the table without checking it. */
     void put(Entry entry, Outbox out) {
         Event.StateChanged change = table.put(entry);
         future.replaced(change.before(), entry);
@@ -182,14 +186,16 @@ final class Merging {
         out.emit(change);
     }
 
-    /** Whether there is no room for the entry in the place of another. */
+    /** Returns whether there is no room for the entry in place of {@code known}. */
     boolean full(Entry entry, @Nullable Entry known) {
         return known == null
                 ? table.size() >= config.maxEntries() || table.bytes() + entry.bytes() > config.maxBytes()
                 : entry.bytes() > known.bytes() && table.bytes() + entry.bytes() - known.bytes() > config.maxBytes();
     }
 
-    /** An entry that this node is about to hand to another: whether it still is what its writer made. If not, it is dropped here. */
+    /**
+     * Verifies an entry before it is sent to another member. Drops it and returns false if it was damaged in memory.
+     */
     boolean sound(Entry entry, Outbox out) {
         if (entry.intact()) {
             return true;

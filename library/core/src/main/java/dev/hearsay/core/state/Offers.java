@@ -5,8 +5,8 @@ import dev.hearsay.core.Outbox;
 import java.util.List;
 
 /**
- * Gives other members entries that they have not asked for, one chunk at a time. Whoever misses more fetches the rest itself: if both sides
- * sent all of it, and every other member too, a slow link would carry the same entries many times.
+ * Sends other members entries that they have not asked for, one chunk at a time. A member that lacks more fetches the
+ * rest itself. If every member sent all that it lacks, a slow link would carry the same entries many times.
  */
 final class Offers {
     private final Sending sending;
@@ -28,7 +28,7 @@ final class Offers {
         }
     }
 
-    /** A stream was answered, or has failed. */
+    /** Notes that a stream was answered or has failed. */
     void onEnded(long ended) {
         stream = stream == ended ? 0 : stream;
     }

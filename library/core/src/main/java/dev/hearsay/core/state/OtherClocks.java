@@ -10,29 +10,29 @@ import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /**
- * What the clocks of other members show, as far as the last few have said: the only way to tell whether this node's is right. When that has
- * been set, or the machine was suspended, they have to say it again.
+ * Remembers the clocks of the last few members heard from, which is the only way to tell whether this node's own clock
+ * is right. The readings are discarded when the own clock is set, or the machine was suspended.
  */
 final class OtherClocks {
-    /** Members whose clocks are remembered. */
+    /** How many members' clocks are remembered. */
     private static final int KEPT = 7;
 
-    /** Members that must have been heard before this node believes them, if there are so many. */
-    private static final int FEWEST = 3;
+    /** How many clocks a verdict needs, if there are that many other members. */
+    private static final int MIN_CLOCKS = 3;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final HybridClock clock;
 
-    /** How many live members there are whose clocks can be heard, counted up to that number. */
+    /** Counts the live members that report their clocks, up to the given number. */
     private final IntUnaryOperator members;
 
     private final long skewMillis;
 
-    /** By member, the last heard at the end: what its clock showed when this machine's monotonic one would have shown zero. */
+    /** For each member, the most recent last: its wall time when this machine's monotonic clock was at zero. */
     private final Map<String, Long> shown = new LinkedHashMap<>();
 
-    /** Among those, if there are any. */
+    /** The extremes of {@link #shown}, unless that is empty. */
     private long least;
 
     private long greatest;
@@ -40,7 +40,7 @@ final class OtherClocks {
     /** See {@link HybridClock#steps}. */
     private int steps;
 
-    /** What the application was told last. */
+    /** The offset that was last reported to the application. */
     private long told;
 
     OtherClocks(StateContext context, IntUnaryOperator members) {
@@ -49,7 +49,7 @@ final class OtherClocks {
         this.skewMillis = context.config().skewNanos() / NANOS_PER_MILLI;
     }
 
-    /** A member says what its clock shows. */
+    /** Records a member's wall time. */
     void hear(String member, long wallMillis, long now) {
         forgetIfSet();
         shown.remove(member);
@@ -62,8 +62,8 @@ final class OtherClocks {
     }
 
     /**
-     * By how many milliseconds this node's clock is ahead of those of most members, or below 0, behind them; 0 if that is no more than clocks
-     * may be apart, or nobody can tell.
+     * Returns by how many milliseconds this node's clock is ahead of most members' clocks; negative if it is behind.
+     * Returns 0 within the allowed skew, or if too few clocks are known.
      */
     long ahead(long now) {
         if (allClose(now) || tooFew()) {
@@ -78,14 +78,14 @@ final class OtherClocks {
         return high < -skewMillis ? high : 0;
     }
 
-    /** Whether this node's clock is ahead, or was and the stamps still are, or was set a moment ago, so that nobody can tell yet. */
+    /** Returns whether this node's clock is ahead, or its stamps still are, or it was set too recently to tell. */
     boolean mayBeAhead(long now) {
         return ahead(now) > 0
                 || clock.last() > HybridClock.at(clock.wallMillis(now) + skewMillis)
                 || (clock.steps() > 1 && tooFew());
     }
 
-    /** Whether the clocks of most members agree with this node's. */
+    /** Returns whether the clocks of most members agree with this node's. */
     boolean agree(long now) {
         if (tooFew()) {
             return false;
@@ -101,7 +101,7 @@ final class OtherClocks {
         }
     }
 
-    /** The usual case, which is asked about at each write and each tick, needs no median. */
+    /** Spares the median in the usual case, because each write and each tick asks. */
     private boolean allClose(long now) {
         long here = shownHere(now);
         return shown.isEmpty() || (here - least <= skewMillis && here - greatest >= -skewMillis);
@@ -113,10 +113,10 @@ final class OtherClocks {
 
     private boolean tooFew() {
         forgetIfSet();
-        return shown.isEmpty() || shown.size() < members.applyAsInt(FEWEST);
+        return shown.isEmpty() || shown.size() < members.applyAsInt(MIN_CLOCKS);
     }
 
-    /** From the clock that is furthest ahead of this node's to the one that is furthest behind. */
+    /** Returns how far this node's clock is ahead of each known clock, in ascending order. */
     private List<Long> differences(long now) {
         long here = shownHere(now);
         List<Long> all = new ArrayList<>();
@@ -127,7 +127,7 @@ final class OtherClocks {
         return all;
     }
 
-    /** Tells the application when this node's clock begins to be wrong, and when it is right again. */
+    /** Tells the application when this node's clock goes wrong, and when it is right again. */
     void tell(long now, Outbox out) {
         long ahead = ahead(now);
         if (Long.signum(ahead) != Long.signum(told) && (ahead != 0 || agree(now))) {

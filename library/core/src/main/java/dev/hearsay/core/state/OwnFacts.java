@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node says of itself. The entry with the empty key says which process is the member now: facts of another writer are an earlier
- * incarnation's, and count no more. Facts hold for a lease, which the node renews while it lives; so those of members that are gone end by
- * themselves, everywhere at the same time.
+ * Keeps the facts that this node publishes about itself.
+ *
+ * <p>The entry with the empty key names the process that is the member at present. Facts of any other writer come from
+ * an earlier process, and are ignored. Facts have a lease, which the node renews while it runs. So the facts of a
+ * member that is gone expire everywhere at the same time.
  */
 final class OwnFacts {
-    /** Most facts of a member, and most subscriptions to topics beside them. */
+    /** The limit on a member's facts. Its subscriptions to topics have the same limit again. */
     static final int MOST = 1024;
 
     /** Subscriptions are counted apart: their callers have no future that a refusal could fail. */
@@ -37,7 +39,7 @@ final class OwnFacts {
         this.leaseMillis = context.config().leaseNanos() / NANOS_PER_MILLI;
     }
 
-    /** The entries that a write makes; {@link #wrote} follows, if they are taken. */
+    /** Returns the entries for a write. The caller calls {@link #wrote} if it accepts them. */
     List<Entry> entries(Write.Fact write, DeltaMutator mutator) {
         Bytes key = write.key();
         if (key.length() == 0) {
@@ -61,7 +63,7 @@ final class OwnFacts {
         return entries;
     }
 
-    /** A write has been taken: from now on it is renewed, or no more. */
+    /** Records an accepted write, so that the fact is renewed or, if it was removed, no longer renewed. */
     void wrote(Write.Fact write, long wallMillis) {
         @Nullable Bytes value = write.value();
         int before = facts.size();
@@ -83,13 +85,19 @@ final class OwnFacts {
         told = true;
     }
 
-    /** What is to be written again because the lease is half over, or the clock was set back since; as a rule nothing. */
+    /**
+     * Returns all facts to be written again if half the lease is over, or the clock was set back as far; otherwise
+     * none.
+     */
     List<Entry> renewal(DeltaMutator mutator) {
         boolean due = Math.abs(mutator.wallMillis() - renewedAt) >= leaseMillis / 2;
         return told && due ? all(mutator) : List.of();
     }
 
-    /** A fact has come. What to write against it, if somebody else wrote it in this member's name: an earlier incarnation, as a rule. */
+    /**
+     * Returns the entries that override a fact which another process, usually an earlier one, wrote in this member's
+     * name.
+     */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
         if (!foreign.id().collection().equals(self)
                 || foreign.writer() == replica

@@ -6,8 +6,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fills packets with entries and hashes, in the order given. An entry that needs more room has a longer packet to itself; one that
- * fits into no packet is announced as large.
+ * Fills packets with entries and hashes, in the order given. An entry that exceeds the usual size gets a longer packet
+ * to itself. One that fits into no packet is announced as large.
  */
 final class PacketFiller {
     private final int room;
@@ -15,13 +15,13 @@ final class PacketFiller {
     private final List<Packet> packets = new ArrayList<>();
     private int left;
 
-    /** Packets that are filled to so many bytes, and have room for so many if one entry needs them. */
+    /** Fills packets up to {@code room} bytes, or up to {@code most} for a single entry. */
     PacketFiller(int room, int most) {
         this.room = room;
         this.most = most;
     }
 
-    /** One packet, and what it tells of. */
+    /** One packet, and the queued entries that it pushes or announces. */
     static final class Packet {
         private final List<StateFrame.Pushed> entries = new ArrayList<>();
         private final Hashes announced;
@@ -32,7 +32,7 @@ final class PacketFiller {
             this.announced = announced;
         }
 
-        /** What it says. Ask only when the filling is over. */
+        /** Returns the packet's frame. Call it only after filling has ended. */
         StateFrame.News news() {
             return new StateFrame.News(List.copyOf(entries), announced, large);
         }

@@ -18,10 +18,10 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The members that take part in shared state, and how much each may be sent when it asks. */
+/** Picks among the members that take part in shared state, and keeps a byte budget for the answers to each. */
 final class Partners {
-    /** Least budgets kept before those that are full are forgotten. */
-    private static final int FEW = 64;
+    /** Full budgets are forgotten once there are more budgets than this and than members. */
+    private static final int MIN_BUDGETS = 64;
 
     private final String self;
     private final SummedTable table;
@@ -29,10 +29,10 @@ final class Partners {
     private final Prng random;
     private final long bytesPerSecond;
 
-    /** Of members that were sent something a moment ago. Looked up only. */
+    /** By name, for members that were recently sent something. */
     private final Map<String, TokenBucket> budgets = new LinkedHashMap<>();
 
-    /** The others in the order of {@link #successors}, while the table has that sum and so many live members. */
+    /** The other members in the order of {@link #successors}, cached for the table's sum and live count below. */
     private List<Member> circle = List.of();
 
     private long circleSum;
@@ -46,12 +46,12 @@ final class Partners {
         this.bytesPerSecond = bytesPerSecond;
     }
 
-    /** Up to so many live ones at random; nobody who has said that it stops. */
+    /** Returns up to {@code count} random live partners, without those that have announced a restart. */
     List<Member> pick(int count) {
         return Sampling.pickLive(table, count, random, this::stays);
     }
 
-    /** Returns one of those at random, but none with these names; null if there is no other. */
+    /** Returns one partner as {@link #pick} does, but none with these names; null if there is no other. */
     @Nullable Member pickExcept(Set<String> names) {
         int live = table.live();
         int first = live == 0 ? 0 : random.below(live);
@@ -64,7 +64,10 @@ final class Partners {
         return null;
     }
 
-    /** Up to so many of those, who follow this node in the circle of names. It looks at all, so it is for small pools. */
+    /**
+     * Returns up to {@code count} partners that follow this node in the circle of names. It sorts all members, so it is
+     * for small pools.
+     */
     List<Member> successors(int count) {
         if (circleSum != table.sum() || circleLive != table.live()) {
             circleLive = table.live();
@@ -90,7 +93,7 @@ final class Partners {
         return takesPart(member) && peers.restartNanos(member.meta()) == 0;
     }
 
-    /** How many live ones there are, of which no more than so many are counted. */
+    /** Counts the live partners, but stops at {@code most}. */
     int count(int most) {
         int count = 0;
         for (int i = 0; i < table.live() && count < most; i++) {
@@ -99,7 +102,7 @@ final class Partners {
         return count;
     }
 
-    /** How many members are live, of whatever kind. */
+    /** Returns the number of live members, whether they take part or not. */
     int live() {
         return table.live();
     }
@@ -111,17 +114,17 @@ final class Partners {
     }
 
     /**
-     * The member at that address; null if there is none. Whoever sends something lives, whatever this node takes it for: else two that disagree
-     * about that would never be in step.
+     * Returns the partner at that address, or null. A member that sends something is alive, so one that is listed as
+     * failed counts too. Otherwise two members that disagree about that would never get in sync.
      */
     @Nullable Member at(Address address) {
         Member known = table.find(address);
         return known != null && known.claimed() != MemberState.LEFT && takesPart(known) ? known : null;
     }
 
-    /** What that member may be sent. */
+    /** Returns the budget for answers to that member. */
     TokenBucket budget(Member member, long now) {
-        if (budgets.size() > Math.max(FEW, table.size())) {
+        if (budgets.size() > Math.max(MIN_BUDGETS, table.size())) {
             budgets.values().removeIf(budget -> budget.full(now));
         }
         return budgets.computeIfAbsent(member.name(), name -> new TokenBucket(bytesPerSecond));

@@ -13,18 +13,17 @@ final class PersistentArray<E> {
     private static final int BITS = 4;
     private static final int WIDTH = 1 << BITS;
 
-    /** Behind its children, a node has the {@link #edition} that made it. */
+    /** The position, after the children, where a node stores the {@link #edition} that made it. */
     private static final int MADE_BY = WIDTH;
 
     private @Nullable Object[] root;
 
-    /** By so many bits an index is shifted to give its child of the root. */
+    /** How many bits an index is shifted to select a child of the root. */
     private int shift;
 
     /** Marks the nodes that no snapshot has. */
     private Object edition = new Object();
 
-    /** An array of nulls. */
     PersistentArray() {
         this(new Object[WIDTH + 1], 0);
     }
@@ -34,7 +33,7 @@ final class PersistentArray<E> {
         this.shift = shift;
     }
 
-    /** The element at an index of 0 or more; null if none was set. */
+    /** Returns the element at an index of 0 or more; null if none was set. */
     @SuppressWarnings("unchecked") // Only set() fills the leaves.
     @Nullable E get(int index) {
         Object node = index >>> shift < WIDTH ? root : null;
@@ -44,7 +43,7 @@ final class PersistentArray<E> {
         return (E) node;
     }
 
-    /** Reads the leaf of an index that was set, but not the element. Returns a number that means nothing. */
+    /** Pulls the leaf of an index that was set into the cache, but not the element. The result is meaningless. */
     int prefetch(int index) {
         @Nullable Object[] node = root;
         for (int level = shift; level > 0; level -= BITS) {
@@ -71,13 +70,13 @@ final class PersistentArray<E> {
         node[child(index, 0)] = element;
     }
 
-    /** The array as it is; later changes do not show there. */
+    /** Returns the array as it is. Later changes do not show in it. */
     PersistentArray<E> snapshot() {
         edition = new Object();
         return new PersistentArray<>(root, shift);
     }
 
-    /** The node itself if it may be changed, else a copy that may. */
+    /** Returns the node itself if no snapshot shares it, and otherwise a copy. */
     private @Nullable Object[] own(@Nullable Object @Nullable [] node) {
         if (node != null && node[MADE_BY] == edition) {
             return node;

@@ -3,17 +3,17 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Bytes;
 
 /**
- * What one replica has counted: the value of its entry of a counter, both numbers in eight bytes, the highest first.
+ * One replica's share of a counter. It is stored as two big-endian numbers of eight bytes.
  *
- * @param added in all
- * @param taken off in all
+ * @param added the sum of all increments
+ * @param taken the sum of all decrements
  */
 record PnCount(long added, long taken) {
     static final int BYTES = 2 * Long.BYTES;
 
     private static final PnCount NOTHING = new PnCount(0, 0);
 
-    /** Reads a value; nothing has been counted if it has another length. */
+    /** Decodes a value. One of the wrong length counts as zero. */
     static PnCount of(Bytes value) {
         return value.length() == BYTES ? new PnCount(read(value, 0), read(value, Long.BYTES)) : NOTHING;
     }
@@ -22,7 +22,6 @@ record PnCount(long added, long taken) {
         return added - taken;
     }
 
-    /** Goes on counting. */
     PnCount plus(long amount) {
         return amount >= 0 ? new PnCount(added + amount, taken) : new PnCount(added, taken - amount);
     }

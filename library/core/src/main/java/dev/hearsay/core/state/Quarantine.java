@@ -5,18 +5,18 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Entries that cannot be right. They are neither merged nor passed on, so that one flipped bit stays where it happened; counted, and the
- * last {@value #KEPT} kept for a person to look at.
+ * Keeps the last {@value #KEPT} entries that failed a check, for a person to look at. Such entries are counted, but
+ * neither merged nor passed on, so a flipped bit does not spread.
  */
 public final class Quarantine {
-    /** How many are kept: the oldest makes room. */
+    /** How many entries are kept. Beyond that, the oldest is dropped. */
     public static final int KEPT = 64;
 
     /** What is wrong with an entry. */
     public enum Reason {
-        /** Its hash is not that of its content: it was changed on the way, or in somebody's memory. */
+        /** Its hash does not match its content: it was damaged in transit or in a member's memory. */
         CORRUPT("does not fit its checksum"),
-        /** Its stamp is further ahead than clocks can be apart. */
+        /** Its stamp is ahead by more than the allowed skew. */
         AHEAD("is stamped too far ahead"),
         /** It breaks a rule of its kind. */
         INVALID("breaks a rule of its kind");
@@ -27,7 +27,7 @@ public final class Quarantine {
             this.text = text;
         }
 
-        /** What is wrong, in a few words. */
+        /** Returns the reason in a few words. */
         public String text() {
             return text;
         }
@@ -40,7 +40,6 @@ public final class Quarantine {
 
     Quarantine() {}
 
-    /** Keeps an entry. */
     Quarantined add(Entry entry, Reason reason) {
         if (kept.size() == KEPT) {
             kept.removeFirst();
@@ -50,7 +49,7 @@ public final class Quarantine {
         return added;
     }
 
-    /** The last ones, the oldest first. */
+    /** Returns the kept entries, the oldest first. */
     public List<Quarantined> kept() {
         return List.copyOf(kept);
     }

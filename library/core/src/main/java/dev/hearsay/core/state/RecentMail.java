@@ -7,13 +7,16 @@ package dev.hearsay.core.state;
  * <p>It also knows versions that were replaced meanwhile. Asking for those would be in vain, and would burden members that are behind already.
  */
 final class RecentMail {
-    /** How many are remembered: about what a member takes in the second by which it can be behind before its socket overflows. */
+    /**
+     * How many hashes are remembered: about one second's worth, which is how far a member can fall behind before its
+     * socket overflows.
+     */
     static final int KEPT = 1 << 15;
 
     /** A ring. Empty until the first mail. */
     private long[] hashes = new long[0];
 
-    /** By the lowest bits of a hash, where the last such hash stands. */
+    /** Maps the lowest bits of a hash to the position of the last hash with those bits. */
     private char[] places = new char[0];
 
     private long count;
@@ -29,12 +32,12 @@ final class RecentMail {
         places[wrap((int) hash)] = (char) place;
     }
 
-    /** How many were ever added. */
+    /** Returns how many hashes were ever added. */
     long count() {
         return count;
     }
 
-    /** True only if it was added. It may miss one whose lowest bits a later hash has too. */
+    /** Returns true only for a hash that was added. It may miss one whose lowest bits a later hash shares. */
     boolean contains(long hash) {
         // Unused places hold 0.
         if (hashes.length == 0 || hash == 0) {

@@ -16,41 +16,51 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that this node has asked for and not got yet: each is asked for once, and again of the next who announced it, if it does not
- * come. If it comes from nobody, it may be longer than a packet on this way may be: the last is asked again, over a stream. At most
- * {@value #MOST}; what is announced beyond that, an exchange has to bring.
+ * Tracks the entries that this node has requested and not yet received, so that it asks only one member at a time.
  *
- * <p>A stream loses nothing, so nobody else is asked while one is open, however slow the link.
+ * <p>If an entry does not come, the node asks the next member that announced it. If nobody delivers, the entry may be
+ * too long for a packet on this path, so the node asks the last member again over a stream. A stream loses nothing, so
+ * nobody else is asked while it is open, however slow the link.
+ *
+ * <p>At most {@value #MAX_AWAITED} entries are tracked. Further announcements are left to an exchange.
  */
 final class RequestedEntries {
-    static final int MOST = 4096;
+    static final int MAX_AWAITED = 4096;
 
-    /** Rounds in which an entry may come before it is asked for again. */
+    /** How many rounds the node waits for an entry before it asks again. */
     private static final int ROUNDS = 3;
 
-    /** Each so many missing entries add one more wait. Then answers are queued rather than lost, and asking again doubles the queue. */
+    /**
+     * The wait grows by one step for this many missing entries. Answers are then queued rather than lost, and asking
+     * again would double the queue.
+     */
     private static final int CONGESTED = 32;
 
-    /** Whom else to ask. */
-    private static final int MOST_OTHERS = 3;
+    /** How many other announcers of an entry are remembered. */
+    private static final int MAX_OTHERS = 3;
 
-    /** While more are missing, at a time or each second, somebody has too much to do: streams would add to it, and an exchange comes anyway. */
-    private static final int MOST_OVER_STREAMS = 24;
+    /**
+     * No request falls back to a stream while more entries are missing, at a time or each second. Some member is
+     * overloaded then, streams would make that worse, and an exchange comes anyway.
+     */
+    private static final int MAX_OVER_STREAMS = 24;
 
-    /** With so many open streams the link is full. Large entries that are announced then are left to an exchange. A guess. */
-    private static final int MOST_STREAMS = 16;
+    /**
+     * The link counts as full with this many open streams. Large entries that are announced then are left to an
+     * exchange. A guess.
+     */
+    private static final int MAX_STREAMS = 16;
 
-    /** An entry that is awaited. */
     private static final class Awaited {
         final List<Address> others = new ArrayList<>();
 
-        /** When it was asked for first. */
+        /** When it was first requested. */
         final long since;
 
-        /** Whether it was asked for over a stream. */
+        /** Whether it is requested over a stream. */
         boolean large;
 
-        /** The last stream on which it was asked for; 0 if there was none. */
+        /** The last stream on which it was requested; 0 if there was none. */
         long stream;
 
         /** Who was asked last. */
@@ -69,17 +79,17 @@ final class RequestedEntries {
         }
     }
 
-    /** After how long to ask again, in nanoseconds. */
+    /** How long to wait before asking again, in nanoseconds. */
     private final long patience;
 
     /**
-     * After how long to leave an entry to the exchanges, in nanoseconds. What an overload leaves here was mostly replaced meanwhile, and would keep
-     * out new requests for a minute.
+     * How long to wait before leaving an entry to the exchanges, in nanoseconds. Most entries that an overload leaves
+     * here have been replaced, and would block new requests for a minute.
      */
     private final long lifetime;
 
-    /** Counts entries that are asked for over a stream because no packet brought them. */
-    private final TokenBucket fallbacks = new TokenBucket(MOST_OVER_STREAMS);
+    /** Limits the requests that fall back to a stream because no packet brought the entry. */
+    private final TokenBucket fallbacks = new TokenBucket(MAX_OVER_STREAMS);
 
     private final Sending sending;
     private final Counters counters;
@@ -88,7 +98,7 @@ final class RequestedEntries {
 
     RequestedEntries(StateContext context, Sending sending) {
         this.patience = ROUNDS * context.config().roundNanos();
-        this.lifetime = Math.max(2 * context.config().exchangeNanos(), patience << (MOST_OTHERS + 2));
+        this.lifetime = Math.max(2 * context.config().exchangeNanos(), patience << (MAX_OTHERS + 2));
         this.counters = context.counters();
         this.sending = sending;
     }
@@ -97,38 +107,41 @@ final class RequestedEntries {
         return byHash.size();
     }
 
-    /** Somebody has an entry that is new here. Returns whether to ask for it now; otherwise it is on its way. */
+    /**
+     * Notes that a member has announced an unknown entry. Returns whether to request it; false if it is already
+     * requested, or over a limit.
+     */
     boolean add(long hash, Address from, boolean large, long now) {
         Awaited known = byHash.get(hash);
-        if (known == null && byHash.size() < MOST && (!large || openStreams.size() < MOST_STREAMS)) {
+        if (known == null && byHash.size() < MAX_AWAITED && (!large || openStreams.size() < MAX_STREAMS)) {
             byHash.put(hash, new Awaited(from, large, now, patience));
             return true;
         }
-        if (known != null && known.others.size() < MOST_OTHERS) {
+        if (known != null && known.others.size() < MAX_OTHERS) {
             known.others.add(from);
         }
         return false;
     }
 
-    /** Whether that entry was asked for on a stream that is still open. */
+    /** Returns whether that entry was requested on a stream that is still open. */
     boolean isOnItsWay(long hash) {
         Awaited awaited = openStreams.isEmpty() ? null : byHash.get(hash);
         return awaited != null && openStreams.contains(awaited.stream);
     }
 
-    /** A stream was answered, or has failed. */
+    /** Notes that a stream was answered or has failed. */
     void onEnded(long stream) {
         openStreams.remove(stream);
     }
 
-    /** It has come, or is not awaited any more. */
+    /** Stops waiting for an entry. */
     void remove(long hash) {
         if (!byHash.isEmpty()) {
             byHash.remove(hash);
         }
     }
 
-    /** Asks for these: in a packet, or if they do not fit into one, over a stream. */
+    /** Requests entries in packets, or over a stream if they are {@code large}. */
     void ask(Address at, List<Long> hashes, boolean large, Outbox out) {
         int most = large ? hashes.size() : sending.room() / Sending.HASH;
         for (int from = 0; from < hashes.size(); from += most) {
@@ -145,11 +158,14 @@ final class RequestedEntries {
         }
     }
 
-    /** Asks the next for what has not come; if there is nobody, the last once more, over a stream; then it is given up. */
+    /**
+     * Requests overdue entries from their next announcer. If none is left, asks the last one over a stream, and after
+     * that gives up.
+     */
     void askAgain(long now, Outbox out) {
-        boolean few = byHash.size() <= MOST_OVER_STREAMS;
+        boolean few = byHash.size() <= MAX_OVER_STREAMS;
         int stretch = 1 + byHash.size() / CONGESTED;
-        // One request for each member: one for each entry would swamp those who are late already.
+        // One request for each member: one for each entry would swamp members that are already late.
         Map<Address, List<Long>> inPackets = new LinkedHashMap<>();
         Map<Address, List<Long>> overStreams = new LinkedHashMap<>();
         Iterator<Map.Entry<Long, Awaited>> all = byHash.entrySet().iterator();
@@ -164,7 +180,7 @@ final class RequestedEntries {
                 continue;
             }
             if (now - awaited.since < patience * stretch) {
-                break; // The rest is younger still.
+                break; // All further requests are younger.
             }
             if (now - awaited.askedAt < awaited.patience * stretch) {
                 continue;
@@ -180,7 +196,7 @@ final class RequestedEntries {
             }
             awaited.asked = other == null ? awaited.asked : other;
             awaited.askedAt = now;
-            // Whoever does not answer may have too much to do: asking ever more would not help.
+            // A member that does not answer may be overloaded, so back off.
             awaited.patience *= 2;
             (awaited.large ? overStreams : inPackets)
                     .computeIfAbsent(awaited.asked, any -> new ArrayList<>())

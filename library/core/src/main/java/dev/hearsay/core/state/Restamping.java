@@ -6,10 +6,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a node back whose clock was ahead for a while. Others refuse what it has written then, and its hybrid clock would go on from there.
- * When the clock has been set back, and those of most members agree with it, the node writes what only it has anew, with the stamps that it
- * would have had: so whatever others have written or deleted meanwhile stands. If they do not agree, it is the setting back that was wrong,
- * and all stays as it is.
+ * Repairs the writes that a node made while its clock was ahead.
+ *
+ * <p>Other members refuse those writes, and the hybrid clock would go on from their stamps. Once the wall clock is set
+ * back and most members agree with it, the node gives its unreplicated writes the stamps that they should have had.
+ * Whatever others wrote or deleted after them therefore wins. If the members disagree, setting the clock back was the
+ * mistake, and nothing changes.
  */
 final class Restamping {
     private final StateTable table;
@@ -36,13 +38,16 @@ final class Restamping {
         this.spreading = spreading;
     }
 
-    /** Looks whether there is anything to do; each interval. */
+    /** Reports a wrong clock, and restamps if that is due. Called each interval. */
     void onTick(long now, Outbox out) {
         others.tell(now, out);
         catchUp(now, out);
     }
 
-    /** Restamps if that is due. It has to precede each merge: an own write with a stamp that is still ahead would give way to any other. */
+    /**
+     * Restamps if that is due. Call it before each merge: an own write that is still stamped ahead would give way to
+     * any other.
+     */
     void catchUp(long now, Outbox out) {
         long latest = future.latest(now);
         if (clock.last() <= latest || !others.agree(now)) {
@@ -50,18 +55,21 @@ final class Restamping {
         }
         others.tell(now, out);
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
-        List<Entry> anew = unreplicated.setRight(clock, latest);
-        anew.forEach(entry -> put(entry, now, out));
+        List<Entry> restamped = unreplicated.setRight(clock, latest);
+        restamped.forEach(entry -> put(entry, now, out));
         long last = 0;
         for (Entry entry : table.entries().values()) {
             long time = Math.max(entry.stamp(), entry.time());
             last = time <= latest ? Math.max(last, time) : last;
         }
         clock.goBackTo(last);
-        out.emit(new Event.StateStampsSet(anew.size(), aheadMillis));
+        out.emit(new Event.StateStampsSet(restamped.size(), aheadMillis));
     }
 
-    /** A version has come back that had given way to what was here until now: that stands, with a stamp behind the other's. */
+    /**
+     * Restores {@code before} with a stamp after that of {@code back}, a version that had given way to it and was
+     * merged again.
+     */
     void stand(@Nullable Entry before, Entry back, long now, Outbox out) {
         long after = back.time() + 1;
         clock.witness(after);

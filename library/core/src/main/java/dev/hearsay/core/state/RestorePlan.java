@@ -8,11 +8,12 @@ import java.util.NavigableMap;
 import java.util.Set;
 
 /**
- * What a {@link Write.Restore} changes.
+ * Works out which entries a {@link Write.Restore} changes.
  *
- * <p>Merging a backup's entries would restore nothing that was deleted since, because the tombstone is the later version. So they are
- * written again with new stamps. They keep their ids, and with them their owners: if process A had counted 5, the restore writes A's 5 and
- * does not add 5 to its own count. It can therefore run twice, or on two members at once.
+ * <p>Merging a backup's entries would restore nothing that was deleted since, because the tombstone is the later
+ * version. So they are written again with new stamps. They keep their ids, and with them their owners: if process A had
+ * counted 5, the restore writes A's 5 and does not add 5 to its own count. It can therefore run twice, or on two
+ * members at once.
  *
  * @param written entries of the backup, to be written again
  * @param ended entries of the state, to be deleted: values that a restored register did not have
@@ -69,7 +70,7 @@ public record RestorePlan(List<Entry> written, List<Entry> ended) {
         return true;
     }
 
-    /** Grows with each count of the owner, so it tells which of two versions is the later one. */
+    /** Returns a number that grows with each of the owner's counts, and so tells which of two versions is later. */
     private static long progress(Entry share) {
         PnCount count = PnCount.of(share.value());
         return count.added() + count.taken();

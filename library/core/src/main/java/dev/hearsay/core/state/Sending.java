@@ -13,7 +13,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import java.util.List;
 
-/** Everything about shared state that leaves this node goes through here: it is counted, and paid for out of the node's budget. */
+/** Sends all of this node's messages about shared state, counts their bytes and charges them to the node's budget. */
 final class Sending {
     /** Bytes of a hash in a message. */
     static final int HASH = Long.BYTES;
@@ -21,8 +21,8 @@ final class Sending {
     /** Marks the numbers of streams that this node opens for shared state. */
     private static final long STREAMS = 1L << 35;
 
-    /** Bytes of lists and numbers in a message, at most: their lengths, and hops. */
-    private static final int AROUND = 16;
+    /** The most bytes that a message spends on the lengths of its lists and on hops. */
+    private static final int FRAMING_BYTES = 16;
 
     private final Config config;
     private final Sizes sizes;
@@ -37,31 +37,29 @@ final class Sending {
         this.budget = new TokenBucket(bytesPerSecond);
     }
 
-    /** What may be sent. */
     TokenBucket budget() {
         return budget;
     }
 
-    /** Packets to be filled. */
     PacketFiller filler() {
         return new PacketFiller(room(), room(config.packetBytes()));
     }
 
-    /** Bytes of entries and hashes to which a packet of several is filled. */
+    /** Returns how many bytes of entries and hashes go into a packet that holds several. */
     int room() {
         return room(config.filledBytes());
     }
 
     private int room(int packetBytes) {
-        return packetBytes - sizes.packetOverhead() - sizes.of(new Message.State(StateFrame.News.NOTHING)) - AROUND;
+        return packetBytes - sizes.packetOverhead() - sizes.of(new Message.State(StateFrame.News.NOTHING)) - FRAMING_BYTES;
     }
 
-    /** Bytes of an entry in a message. */
+    /** Returns an entry's size in a message. */
     int bytes(Entry entry) {
         return sizes.entry(entry) + 1;
     }
 
-    /** One packet. Returns its bytes. */
+    /** Sends one packet, and returns its size. */
     int packet(Address to, StateFrame frame, Outbox out) {
         Message.State message = new Message.State(frame);
         int bytes = sizes.packet(message);
@@ -70,7 +68,7 @@ final class Sending {
         return bytes;
     }
 
-    /** The same packet to several members, as one message: a driver encodes it once. */
+    /** Sends the same packet to several members as one message, so that the driver encodes it once. */
     void packet(List<Member> to, StateFrame frame, Outbox out) {
         Message.State message = new Message.State(frame);
         pay((long) sizes.packet(message) * to.size());
@@ -79,7 +77,7 @@ final class Sending {
         }
     }
 
-    /** A request over a stream. Returns the stream's number. */
+    /** Sends a request over a new stream, and returns the stream's number. */
     long request(Address to, StateFrame frame, Outbox out) {
         long stream = STREAMS | ++lastStream;
         StreamMessage.StateExchange request = new StreamMessage.StateExchange(frame);
@@ -88,12 +86,15 @@ final class Sending {
         return stream;
     }
 
-    /** The answer to a request. */
+    /** Answers a request. */
     void reply(long stream, StateFrame frame, Outbox out) {
         reply(stream, frame, 0, out);
     }
 
-    /** An answer of which so many bytes are news. Those cost as much as in packets, so the rate also slows a writer of large values. */
+    /**
+     * Answers with a frame that holds {@code newsBytes} of news. Those are charged as in packets, so the rate also
+     * slows a writer of large values.
+     */
     void reply(long stream, StateFrame frame, int newsBytes, Outbox out) {
         StreamMessage.StateExchange reply = new StreamMessage.StateExchange(frame);
         int bytes = (int) sizes.of(reply);
@@ -107,7 +108,10 @@ final class Sending {
         return (stream & STREAMS) != 0;
     }
 
-    /** TCP paces a stream. A debt for it would hold back this node's news long after a newcomer has fetched the state. */
+    /**
+     * Charges a stream's bytes without going into debt. TCP paces the stream, and a debt would hold back this node's
+     * news long after a newcomer has fetched the state.
+     */
     private void payStream(int bytes) {
         budget.drain(bytes);
         counters.add(Counter.STATE_BYTES_SENT, bytes);

@@ -18,7 +18,7 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
-/** One node's part in the shared state: routes what comes to the components, and writes. */
+/** One node's shared state. It applies the application's writes, and routes messages and timers to the components. */
 public final class SharedState {
     private final String self;
     private final StateConfig config;
@@ -46,9 +46,10 @@ public final class SharedState {
     private final OwnFacts ownFacts;
 
     /**
-     * Makes the shared state of the node with that name; {@link #start} begins.
+     * Creates the components. Nothing happens before {@link #start}.
      *
-     * @param node whose random numbers nobody else draws from: they also tell who this process is among all that ever write
+     * @param node with a random generator that nobody else draws from, because it also yields this process's replica
+     *     number
      */
     public SharedState(NodeContext node, StateConfig config) {
         this.replica = node.random().nextLong() | 1;
@@ -89,12 +90,12 @@ public final class SharedState {
         ownFacts = new OwnFacts(self, context);
     }
 
-    /** Whether this node takes part. */
+    /** Returns whether this node takes part in shared state. */
     public boolean enabled() {
         return config.enabled();
     }
 
-    /** Begins to compare with others. What an earlier incarnation has said of itself, if that was restored, counts no more. */
+    /** Starts the exchanges, and overrides any restored facts of this member's earlier processes. */
     public void start(long now, Outbox out) {
         if (!config.enabled()) {
             return;
@@ -105,19 +106,22 @@ public final class SharedState {
         }
     }
 
-    /** The driver has looked at its wall clock: at the start, and from time to time, as it may be set. */
+    /**
+     * Takes the driver's reading of the wall clock. Called at the start and then periodically, as the clock may be set.
+     */
     public void onClock(long wallMillis, long now) {
         clock.set(wallMillis, now);
         tombstones.onClock(now);
     }
 
     /**
-     * Begins with what an earlier process of this member has left. Only before {@link #start}, with the clock set.
+     * Loads what an earlier process of this member has stored. Call it after {@link #onClock} and before {@link
+     * #start}.
      *
-     * @param entries what it had
-     * @param inStep the stamp up to which others had it as well ({@link Event.StateSynced}); 0 if that is not known
-     * @param own the replicas that it and those before it were, to know their writes that nobody else has yet
-     * @return how many were not taken, because they cannot be right; those that {@link #waiting} has come in later
+     * @param entries the stored entries
+     * @param inStep the stamp up to which others had them as well ({@link Event.StateSynced}); 0 if that is unknown
+     * @param own the replica numbers of the earlier processes, to recognize their unreplicated writes
+     * @return how many entries failed a check. Those in {@link #waiting} do not count, and are merged later
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         int refused = 0;
@@ -134,7 +138,7 @@ public final class SharedState {
         return refused;
     }
 
-    /** What was restored and is stamped ahead of the clock: it comes in as soon as that allows. */
+    /** Returns the restored entries that are stamped ahead of the clock. They are merged when it catches up. */
     public List<Entry> waiting() {
         return deferred.waiting();
     }
@@ -142,11 +146,11 @@ public final class SharedState {
     // ---- the application
 
     /**
-     * Writes. What follows is told with {@link Event.StateChanged}.
+     * Applies a write, and reports its effects with {@link Event.StateChanged}.
      *
      * @return the entries written; none if it changes nothing
      * @throws IllegalArgumentException above a limit
-     * @throws StateOverrun if this node has written faster than it can hand out
+     * @throws StateOverrun if this node has written faster than it can send
      * @throws IllegalStateException if there is no room, or this node takes no part
      */
     public List<Entry> write(Write write, long now, Outbox out) {
@@ -186,7 +190,7 @@ public final class SharedState {
 
     // ---- from others
 
-    /** An entry has come. */
+    /** Merges an entry from another member, and tells the sender if it has to drop that version. */
     private void receive(@Nullable Address teller, Entry entry, int hops, long now, Outbox out) {
         requested.remove(entry.hash());
         if (merge(entry, hops, now, out) == Outcome.GAVE_WAY && teller != null) {
@@ -196,7 +200,7 @@ public final class SharedState {
         exchange.arrived(entry.hash(), now, out);
     }
 
-    /** Merges an entry that has come, and tells it on if it is new. */
+    /** Merges an entry, and spreads it if it is new. */
     private Outcome merge(Entry arrived, int hops, long now, Outbox out) {
         counters.count(Counter.STATE_COPIES);
         restamping.catchUp(now, out);
@@ -210,7 +214,10 @@ public final class SharedState {
         return outcome;
     }
 
-    /** This process has its own latest write. A greater one of its own is therefore older, and from before a restamping. */
+    /**
+     * Recognizes an own write from before a restamping. This process holds its latest write, so a greater one of its
+     * own must be older.
+     */
     private boolean isOwnPredecessor(Entry entry, @Nullable Entry before) {
         return before != null
                 && before.writer() == replica
@@ -230,7 +237,7 @@ public final class SharedState {
         }
     }
 
-    /** A packet about shared state. */
+    /** Handles a packet about shared state. */
     public void onPacket(Address from, StateFrame frame, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(from) : null;
         if (member == null) {
@@ -252,7 +259,7 @@ public final class SharedState {
         }
     }
 
-    /** The answer to a probe came from there, with the {@link #sum} of its sender. */
+    /** Handles the {@link #sum} that came with the answer to a probe. */
     public void onHint(Address from, long sum, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(from) : null;
         if (member != null) {
@@ -261,8 +268,8 @@ public final class SharedState {
     }
 
     /**
-     * This node has joined the member at that address. If that takes part, the node compares with it without waiting for the next tick, and
-     * offers it what it wrote before: nobody has heard of that. If it takes no part, or has left, another member gets the offer.
+     * Compares at once with a member that this node has just joined, and offers it the earlier own writes, which nobody
+     * has heard of. If that member takes no part or has left, another one gets the offer.
      */
     public void compareWith(Address address, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(address) : null;
@@ -274,7 +281,7 @@ public final class SharedState {
         }
     }
 
-    /** Compares with that member until this node has all that it has. {@link Event.StateCompared} follows. */
+    /** Compares with that member until this node has all its entries. {@link Event.StateCompared} follows. */
     public void catchUpWith(String member, long now, Outbox out) {
         if (config.enabled()) {
             exchange.catchUpWith(member, now, out);
@@ -284,7 +291,7 @@ public final class SharedState {
     }
 
     /**
-     * Sees that a member that stays has everything, because this node is about to leave. {@link Event.StateHandedOff} follows.
+     * Gives this node's entries to a member that stays, before a leave. {@link Event.StateHandedOff} follows.
      *
      * @param limitNanos how long that may take, even if it makes progress
      */
@@ -306,7 +313,7 @@ public final class SharedState {
         spreading.onAnnounced(from, Hashes.of(large), true, now, out);
     }
 
-    /** A request about shared state over a stream. */
+    /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
         if (!config.enabled()) {
             counters.count(Counter.STATE_STRANGERS);
@@ -355,12 +362,12 @@ public final class SharedState {
                 out);
     }
 
-    /** Whether this node has opened that stream for shared state. */
+    /** Returns whether this node has opened that stream for shared state. */
     public boolean owns(long stream) {
         return sending.owns(stream);
     }
 
-    /** What came back on a stream. */
+    /** Handles the reply on a stream that this node has opened. */
     public void onReply(long stream, StateFrame frame, long now, Outbox out) {
         offers.onEnded(stream);
         requested.onEnded(stream);
@@ -375,7 +382,7 @@ public final class SharedState {
         }
     }
 
-    /** A stream of shared state has brought nothing. */
+    /** Handles a stream that has ended without a reply. */
     public void onStreamFailed(long stream, StreamFailure failure, Outbox out) {
         offers.onEnded(stream);
         requested.onEnded(stream);
@@ -404,42 +411,48 @@ public final class SharedState {
 
     // ---- reading
 
-    /** All entries by id, for {@link Views}; read only, valid until the next input. */
+    /** Returns all entries by id, for {@link Views}. The map is read-only, and valid until the next input. */
     public NavigableMap<EntryId, Entry> entries() {
         return table.entries();
     }
 
-    /** The entry of each {@linkplain Event.StateChanged#slot slot} at this moment. It costs no copy, never changes, and any thread may read it. */
+    /**
+     * Returns the entry of each {@linkplain Event.StateChanged#slot slot} at this moment. It costs no copy, never
+     * changes, and any thread may read it.
+     */
     public IntFunction<Entry> slots() {
         return table.snapshot();
     }
 
-    /** The time of day here, in milliseconds since 1970. */
+    /** Returns this node's wall time, in milliseconds since 1970. */
     public long wallMillis(long now) {
         return clock.wallMillis(now);
     }
 
-    /** By how many milliseconds this node's clock is ahead, so that most members do not take what it writes; 0 if they do, or nobody can tell. */
+    /**
+     * Returns by how many milliseconds this node's clock is ahead, if that makes most members refuse its writes;
+     * otherwise 0.
+     */
     public long aheadMillis(long now) {
         return Math.max(0, clocks.ahead(now));
     }
 
-    /** Who this process is among all that write. */
+    /** Returns the random number that identifies this process as a writer. */
     public long replica() {
         return replica;
     }
 
-    /** The last entries that could not be right. */
+    /** Returns the last entries that failed a check. */
     public Quarantine quarantine() {
         return quarantine;
     }
 
-    /** A sum over all entries: equal here and there means, but for one in 2^64, the same state. */
+    /** Returns the sum of all hashes. Two different states have the same sum with a chance of 2^-64. */
     public long sum() {
         return table.sum();
     }
 
-    /** Figures at this moment. */
+    /** Returns the current metrics. */
     public StateVitals vitals() {
         return new StateVitals(
                 table.size(),

@@ -8,25 +8,27 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first cells of an endless code over a set of hashes (rateless invertible Bloom lookup table: Yang, Gilad, Alizadeh, SIGCOMM
- * 2024). Two nodes that subtract each other's cells are left with those of the difference, and can read it off as soon as they have about
- * 1.4 to 1.8 cells for each hash in it, however many hashes they share. So nobody has to guess beforehand how much differs.
+ * The first cells of an endless code over a set of hashes (rateless invertible Bloom lookup table: Yang, Gilad,
+ * Alizadeh, SIGCOMM 2024). Subtracting another node's cells leaves the cells of the difference. That can be decoded
+ * with about 1.4 to 1.8 cells for each hash in it, however many hashes both share. So nobody has to guess the size of
+ * the difference in advance.
  *
- * <p>Each hash falls into the first cell, and into later ones more and more seldom: into cell i with probability 1 / (1 + i / 2).
+ * <p>Each hash falls into the first cell, and ever more rarely into later ones: into cell i with probability 1 / (1 + i
+ * / 2).
  */
 public final class Sketch {
     private final long[] sums;
     private final int[] checks;
     private final int[] counts;
 
-    /** The cells of an empty set. */
+    /** Creates the sketch of an empty set. */
     public Sketch(int cells) {
         sums = new long[cells];
         checks = new int[cells];
         counts = new int[cells];
     }
 
-    /** What two sets do not share. */
+    /** The hashes that only this set has, and those that only the other has. */
     public record Difference(List<Long> here, List<Long> there) {}
 
     /** Puts a hash into the set, or takes it out, and notes which cells that changed. */
@@ -55,8 +57,9 @@ public final class Sketch {
     }
 
     /**
-     * The cell behind this one that a hash falls into: random bits turned into a step, so that cell j is hit with probability 2 / (j + 2). The
-     * probability to get past g cells is (i + 1)(i + 2) / ((i + g + 1)(i + g + 2)), nearly a square, whose root is exact everywhere.
+     * Returns the next cell that a hash falls into. It turns random bits into a step, so that cell j is hit with
+     * probability 2 / (j + 2). The probability of skipping g cells is (i + 1)(i + 2) / ((i + g + 1)(i + g + 2)). That
+     * is nearly a square, and square roots are exact on every platform.
      */
     private int next(int cell, long random) {
         double uniform = ((random >>> 11) + 1) * 0x1.0p-53;
@@ -68,12 +71,12 @@ public final class Sketch {
         return (int) (Prng.mix(hash ^ 0x5851F42D4C957F2DL) >>> 32);
     }
 
-    /** How many cells there are. */
+    /** Returns the number of cells. */
     int size() {
         return sums.length;
     }
 
-    /** The first so many cells. */
+    /** Returns the first {@code count} cells. */
     public List<StateFrame.Cell> cells(int count) {
         List<StateFrame.Cell> cells = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -83,7 +86,7 @@ public final class Sketch {
     }
 
     /**
-     * What this set and another do not share; null if these cells are too few to tell.
+     * Decodes the difference between this set and another; null if the cells are too few.
      *
      * @param there cells of the other set, at most as many as here
      */
@@ -98,14 +101,14 @@ public final class Sketch {
         return rest.peel();
     }
 
-    /** Takes out what stands alone in a cell, until nothing is left. */
+    /** Removes each hash that is alone in a cell, until the cells are empty. Returns null if that gets stuck. */
     private @Nullable Difference peel() {
         Deque<Integer> alone = new ArrayDeque<>();
         for (int i = sums.length - 1; i >= 0; i--) {
             alone.push(i);
         }
         Difference found = new Difference(new ArrayList<>(), new ArrayList<>());
-        // Cells that were made up could go on for ever; honest ones hold at most a hash each.
+        // Forged cells could keep this loop running for ever. Honest ones yield at most one hash each.
         int left = sums.length;
         while (!alone.isEmpty()) {
             int cell = alone.pop();

@@ -13,28 +13,31 @@ import dev.hearsay.core.state.StateConfig.Mode;
 import java.util.List;
 
 /**
- * Tells random members of entries that are new: with the entry itself while it is young, with its hash later (push, then pull: the payload goes
- * about once to each member; Mercier, Hayez, Matos 2017). Whoever is told of a hash that it has not got, asks for the entry.
+ * Spreads new entries to random members. A young entry is pushed whole. Later only its hash is announced, and a member
+ * that lacks it asks for it. So each member gets about one copy of the payload (push, then pull: Mercier, Hayez, Matos
+ * 2017).
  *
- * <p>Nothing is sent while there is no news. A round comes a moment after the first news, and further rounds after longer pauses;
- * while news keeps coming, there is a round in each pause, with all that has come.
+ * <p>Nothing is sent while there is no news. The first round comes a moment after the news, and further rounds after
+ * longer pauses. While news keeps coming, each round carries all that has arrived since the last.
  */
 final class Spreading {
     /** Packets to each member in a round. What does not fit has to wait for the next. */
-    static final int MOST_PACKETS = 16;
+    static final int MAX_PACKETS = 16;
 
-    /** The share of the members that may have an entry when it is no longer pushed: above, most copies are not needed. */
+    /**
+     * An entry is pushed until about this share of the members has it. Beyond that, most copies would be duplicates.
+     */
     private static final double YOUNG_SHARE = 0.1;
 
-    /** A pool is busy while so many entries come in the time for which one is told of. */
+    /** A pool is busy while this many entries arrive in the time for which one is spread. */
     private static final int BUSY_ENTRIES = 64;
 
-    /** More would spend the writer's budget on copies that others can pass on. */
+    /** Packets of mail in one round. More would spend the writer's budget on copies that others can pass on. */
     private static final int MAIL_PACKETS = 4;
 
     /**
-     * Packets of a backlog that are mailed in one round, while half of the budget is saved up; the rest waits. Without mail all would have to ask
-     * for each entry, just when they are behind.
+     * Packets of a backlog that are mailed in one round while the budget is at least half full. The rest waits. Without
+     * mail, all members would have to ask for each entry just when they are behind.
      */
     private static final int BACKLOG_MAIL_PACKETS = 12;
 
@@ -48,7 +51,10 @@ final class Spreading {
     private final long firstDelay;
     private final HotQueue hot = new HotQueue();
 
-    /** Entries that have come by mail since the last round. One announcement is all that they need, so they stay out of the queue. */
+    /**
+     * Hashes of the entries that have come by mail since the last round. They need only one announcement, so they
+     * bypass the queue.
+     */
     private final Hashes receipts = new Hashes();
 
     /** The least stamp among them. */
@@ -56,7 +62,7 @@ final class Spreading {
 
     private final RecentMail recentMail = new RecentMail();
 
-    /** The timer that counts; those with other numbers are stale. */
+    /** The number of the current timer. Timers with other numbers are stale. */
     private int number;
 
     private boolean waiting;
@@ -79,9 +85,9 @@ final class Spreading {
     }
 
     /**
-     * Refuses to write more while what was written waits.
+     * Refuses a write while too many earlier ones wait to be sent.
      *
-     * @throws StateOverrun if there are too many bytes of it
+     * @throws StateOverrun if the backlog exceeds {@code maxBacklogBytes}
      */
     void admit(long now) {
         long backlog = hot.backlog();
@@ -95,33 +101,33 @@ final class Spreading {
         }
     }
 
-    /** Bytes of this node's own entries that have not been told of yet. */
+    /** Returns the bytes of this node's own entries that have not had their first round. */
     long backlog() {
         return hot.backlog();
     }
 
-    /** How many entries are told of. */
+    /** Returns how many entries are being spread. */
     int size() {
         return hot.size() + receipts.size();
     }
 
-    /** How many entries have come or gone by mail so far. */
+    /** Returns how many entries have come or gone by mail so far. */
     long mailed() {
         return recentMail.count();
     }
 
-    /** Whether this version is being told of: an exchange need not care for it. */
+    /** Returns whether this version is being spread, so that an exchange need not send it. */
     boolean tells(Entry entry) {
         return hot.holds(entry);
     }
 
-    /** An entry is new here: it is told on, unless it is old. */
+    /** Starts to spread an entry that is new here, unless its hops mark it as old. */
     void spread(Entry entry, int hops, long now, Outbox out) {
         if (hops == StateFrame.Pushed.OLD || !spreads()) {
             return;
         }
         recent = size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
-        if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MOST) {
+        if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MAX_ENTRIES) {
             leastReceipt = receipts.isEmpty() ? entry.stamp() : Math.min(leastReceipt, entry.stamp());
             receipts.append(entry.hash());
             recentMail.add(entry.hash());
@@ -131,7 +137,7 @@ final class Spreading {
         schedule(now, firstDelay, out);
     }
 
-    /** Somebody asks for entries, or an exchange has found them missing there: they get them as far as the byte budgets allow. */
+    /** Sends a member the entries that it has asked for or lacks, as far as the byte budgets allow. */
     void sendTo(Member to, List<Entry> entries, long now, Outbox out) {
         TokenBucket theirs = partners.budget(to, now);
         PacketFiller filler = sending.filler();
@@ -151,14 +157,14 @@ final class Spreading {
         }
     }
 
-    /** What somebody wants to be asked for is awaited. */
+    /** Schedules a round while requests are open, so that they are repeated. */
     void await(long now, Outbox out) {
         if (requested.size() > 0) {
             schedule(now, config.roundNanos(), out);
         }
     }
 
-    /** One round, and the timer for the next, if there is anything left to tell. */
+    /** Runs a round, and schedules the next if entries are left to spread or to wait for. */
     void onRound(Timer.StateRound timer, long now, Outbox out) {
         if (!waiting || timer.number() != number) {
             return;
@@ -182,7 +188,7 @@ final class Spreading {
         lastRound = now;
         List<Member> members = partners.pick(config.fanout());
         if (members.isEmpty()) {
-            // Alone: whoever comes finds everything in an exchange.
+            // The node is alone. Newcomers get everything in an exchange.
             hot.removeIf(each -> true);
             return;
         }
@@ -199,7 +205,7 @@ final class Spreading {
             } else {
                 filler.announce(each.entry, each.bytes(sending), each);
             }
-            if (filler.packets().size() > MOST_PACKETS) {
+            if (filler.packets().size() > MAX_PACKETS) {
                 break;
             }
         }
@@ -211,7 +217,10 @@ final class Spreading {
         }
     }
 
-    /** Mail may have replaced what waits here. One look before the round costs less than a search for each entry that comes. */
+    /**
+     * Drops queued entries that mail has replaced. One pass before the round costs less than a search for each entry
+     * that arrives.
+     */
     private void dropReplaced() {
         hot.removeIf(each -> !table.keptSince(each.entry.stamp()) && !table.contains(each.entry.hash()));
         if (!table.keptSince(leastReceipt)) {
@@ -219,7 +228,10 @@ final class Spreading {
         }
     }
 
-    /** One round to random members would miss one in seventy. With successors, each member has its own few informants. */
+    /**
+     * Announces mailed entries to this node's successors, so that each member has a few fixed informants. One round to
+     * random members would miss one member in seventy.
+     */
     private void announceReceipts(long now, Outbox out) {
         PacketFiller filler = sending.filler();
         filler.announceAll(receipts);
@@ -263,7 +275,7 @@ final class Spreading {
         send(filler, partners.pick(Gossip.MAIL), now, out);
         for (PacketFiller.Packet packet : filler.packets()) {
             for (HotEntry each : packet.told()) {
-                // Not those that the budget has held back.
+                // Skip entries that the budget has held back.
                 if (!each.mailed && each.rounds() > 0) {
                     each.mailed = true;
                     recentMail.add(each.entry.hash());
@@ -273,7 +285,7 @@ final class Spreading {
         return true;
     }
 
-    /** A large entry would only be announced, and all would fetch it from here. */
+    /** Large entries are not mailed: they would only be announced, and all members would fetch them from here. */
     private boolean awaitsMail(HotEntry each) {
         return each.own && each.rounds() == 0 && each.bytes(sending) <= sending.room();
     }
@@ -281,7 +293,7 @@ final class Spreading {
     private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {
         int packets = 0;
         for (PacketFiller.Packet packet : filler.packets()) {
-            if (packets++ == MOST_PACKETS || !sending.budget().open(now)) {
+            if (packets++ == MAX_PACKETS || !sending.budget().open(now)) {
                 counters.count(Counter.STATE_WITHHELD);
                 return;
             }
@@ -292,7 +304,7 @@ final class Spreading {
         }
     }
 
-    /** Somebody has entries, by their hashes: those that are new here are asked for. */
+    /** Requests the announced entries that this node lacks. */
     void onAnnounced(Address from, Hashes hashes, boolean large, long now, Outbox out) {
         Hashes missing = new Hashes();
         for (int i = 0; i < hashes.size(); i++) {
@@ -313,12 +325,15 @@ final class Spreading {
         return config.mode() == Mode.PUSH || (each.rounds() == 0 && each.hops < young);
     }
 
-    /** After how many hops an entry is only announced: when about a tenth of the members have it. */
+    /**
+     * Returns after how many hops an entry is only announced. By default, that is when about a tenth of the members
+     * have it.
+     */
     private int switchHops() {
         return config.switchHops() >= 0 ? config.switchHops() : switchHops(partners.live(), config.fanout());
     }
 
-    /** The greatest h of which fan-out^h is at most a tenth of the members; at least 1. */
+    /** Returns the greatest h for which fanout^h is at most a tenth of the members, but at least 1. */
     static int switchHops(int members, int fanout) {
         int hops = 0;
         double reached = 1;
@@ -329,7 +344,7 @@ final class Spreading {
         return Math.max(1, hops);
     }
 
-    /** At once after a quiet time; otherwise not before a pause after the last round. */
+    /** Schedules a round after {@code delay}, but no sooner than one pause after the last round. */
     private void schedule(long now, long delay, Outbox out) {
         if (waiting) {
             return;

@@ -5,31 +5,34 @@ import java.time.Duration;
 /**
  * How shared state spreads, and how much of it there may be. Immutable; {@link #DEFAULTS} are for a LAN.
  *
- * @param enabled whether this node takes part. Without, it keeps nothing and says nothing
+ * @param enabled whether this node takes part. If not, it stores and sends nothing
  * @param mode how writes spread; default {@link Mode#PUSH_THEN_PULL}
- * @param fanout to how many members a round goes, 1 to 32, default 4. More are faster, by log(n) / log(fan-out), and cost announcements
- * @param switchHops after how many hops an entry is no longer pushed but announced, 0 to 16; -1, the default, for as many as reach about a
- *     tenth of the members: log_f(n / 10). One more multiplies the copies that nobody needed by the fan-out, one less costs some
- *     members the time of a fetch. 0: only announced, even by its writer
- * @param rounds how often an entry is pushed or announced by whoever got it, 1 to 16, default 3: of n members n e^(-fan-out rounds) hear of it
- *     only in an exchange
- * @param roundNanos from the second round on, how long after the one before; default 10 ms. The first comes after {@link
+ * @param fanout to how many members a round goes, 1 to 32, default 4. Spreading takes log(n) / log(fanout) hops, so
+ *     more are faster, but cost announcements
+ * @param switchHops after how many hops an entry is no longer pushed but announced, 0 to 16; -1, the default, for as
+ *     many as reach about a tenth of the members: log_f(n / 10). One more hop multiplies the duplicates by the fanout;
+ *     one less costs some members the time of a fetch. With 0, even the writer only announces
+ * @param rounds how often each member pushes or announces a new entry, 1 to 16, default 3. A share of e^(-fanout *
+ *     rounds) of the members hears of it only in an exchange
+ * @param roundNanos the pause between rounds; default 10 ms. The first round comes after {@link
  *     dev.hearsay.core.Config#forwardDelayNanos()}
- * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100 bytes.
- *     Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
- * @param bytesPerSecond how many bytes of entries this node sends at most, all together; default 8 MiB
- * @param peerBytesPerSecond how many bytes of entries one member gets at most when it asks; default 4 MiB
- * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. A node on real sockets lowers that default to one for each KiB of heap
- * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A node on real sockets lowers that default to a
- *     third of the heap
- * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit into a packet is announced,
- *     and fetched over a stream
- * @param maxBacklogBytes how many bytes of this node's own writes may wait to be pushed; then a write is refused. Default 4 MiB: half a second at
- *     {@code bytesPerSecond}
- * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and at least when the state
- *     is nearly full; default 1 h. An expired entry gives up its value after this time
- * @param skewNanos how far ahead of this node's clock a stamp may be; above, the entry is quarantined. Default 1 min
- * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that time; default 1 h
+ * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
+ *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
+ * @param bytesPerSecond the most bytes of entries that this node sends in all; default 8 MiB
+ * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
+ * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. A node on real sockets
+ *     lowers that default to one for each KiB of heap
+ * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A node on real sockets lowers that
+ *     default to a third of the heap
+ * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit
+ *     into a packet is announced, and fetched over a stream
+ * @param maxBacklogBytes how many bytes of this node's own writes may wait to be pushed; then a write is refused.
+ *     Default 4 MiB: half a second at {@code bytesPerSecond}
+ * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and at
+ *     least when the state is nearly full; default 1 h. An expired entry gives up its value after this time
+ * @param skewNanos how far ahead of this node's clock a stamp may be before the entry is quarantined. Default 1 min
+ * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that
+ *     time; default 1 h
  */
 public record StateConfig(
         boolean enabled,
@@ -51,23 +54,26 @@ public record StateConfig(
 
     /** How writes spread. In every mode an exchange finds what was missed. */
     public enum Mode {
-        /** Whoever gets an entry pushes it, in all its rounds. */
+        /** Each member pushes a new entry in all its rounds. */
         PUSH,
-        /** Nobody is told: each member asks another for what it has not, at each exchange. */
+        /** Nothing is pushed. At each exchange, a member fetches what it lacks. */
         PULL,
-        /** At each exchange both sides give each other what the other has not. */
+        /** Nothing is pushed. At each exchange, both sides get what they lack. */
         PUSH_PULL,
-        /** An entry is pushed while it is young; then it is announced, in a few bytes, and whoever has not got it fetches it once. */
+        /**
+         * An entry is pushed while it is young. Then it is announced in a few bytes, and a member that lacks it fetches
+         * it once.
+         */
         PUSH_THEN_PULL
     }
 
-    /** The longest value there can be, in bytes. */
+    /** The upper limit of {@link #maxValueBytes}. */
     public static final int MOST_VALUE_BYTES = 1 << 20;
 
-    private static final int MOST_FANOUT = 32;
-    private static final int MOST_ROUNDS = 16;
+    private static final int MAX_FANOUT = 32;
+    private static final int MAX_ROUNDS = 16;
 
-    /** For a LAN. */
+    /** The defaults, which suit a LAN. */
     public static final StateConfig DEFAULTS = new StateConfig(
             true,
             Mode.PUSH_THEN_PULL,
@@ -86,14 +92,14 @@ public record StateConfig(
             Duration.ofMinutes(1).toNanos(),
             Duration.ofHours(1).toNanos());
 
-    /** Takes no part. */
+    /** Switches shared state off. */
     public static final StateConfig OFF = DEFAULTS.with(b -> b.enabled = false);
 
     /** Checks the ranges. */
     public StateConfig {
-        between("fanout", fanout, 1, MOST_FANOUT);
-        between("switchHops", switchHops, -1, MOST_ROUNDS);
-        between("rounds", rounds, 1, MOST_ROUNDS);
+        between("fanout", fanout, 1, MAX_FANOUT);
+        between("switchHops", switchHops, -1, MAX_ROUNDS);
+        between("rounds", rounds, 1, MAX_ROUNDS);
         between("roundNanos", roundNanos, 1, Long.MAX_VALUE);
         between("exchangeNanos", exchangeNanos, 1_000_000, Long.MAX_VALUE);
         between("bytesPerSecond", bytesPerSecond, 1 << 10, 1L << 40);
@@ -114,14 +120,14 @@ public record StateConfig(
         }
     }
 
-    /** The same with some settings changed. */
+    /** Returns a copy with some settings changed. */
     public StateConfig with(java.util.function.Consumer<Changes> changes) {
         Changes all = new Changes(this);
         changes.accept(all);
         return all.made();
     }
 
-    /** All settings, to be changed: see {@link #with}. Their meaning and units are those of the record's components. */
+    /** A mutable copy of the settings, for {@link #with}. Meanings and units are those of the record's components. */
     public static final class Changes {
         /** See {@link StateConfig#enabled}. */
         public boolean enabled;

@@ -4,44 +4,45 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes say to each other about shared state: in packets ({@link dev.hearsay.core.Message.State}), and as request and reply of a
- * stream ({@link dev.hearsay.core.StreamMessage.StateExchange}). They name entries by their {@link Entry#hash}.
+ * A message about shared state. It travels in a packet ({@link dev.hearsay.core.Message.State}), or as the request or
+ * reply of a stream ({@link dev.hearsay.core.StreamMessage.StateExchange}). Frames name entries by their {@link
+ * Entry#hash}.
  */
 public sealed interface StateFrame {
 
-    /** An entry on its way: through how many hands it has gone. */
+    /** An entry in transit, with the number of hops that it has travelled. */
     record Pushed(Entry entry, int hops) {
-        /** Hops of an entry that is not to be pushed or announced by whoever gets it: it is old. Also the most there can be. */
+        /** The greatest hop count. It marks an old entry, which the receiver neither pushes nor announces. */
         public static final int OLD = 255;
 
-        /** Hops of an entry that its writer has sent to all members: whoever gets it announces it once. */
+        /** The hop count of an entry that its writer has sent to all members. The receiver announces it once. */
         public static final int MAILED = 253;
     }
 
     /**
-     * Entries, and hashes of entries that the sender has. Packets.
+     * Entries, and hashes of entries that the sender has. Sent in packets.
      *
-     * @param entries pushed while young, or asked for
-     * @param announced whoever has not got one may ask for it in a packet
-     * @param large likewise, but it does not fit into a packet
+     * @param entries young entries, or requested ones
+     * @param announced hashes of entries that the receiver may request in a packet
+     * @param large hashes of entries that it has to request over a stream
      */
     record News(List<Pushed> entries, List<Long> announced, List<Long> large) implements StateFrame {
-        /** Nothing at all. */
+        /** An empty frame. */
         public static final News NOTHING = new News(List.of(), List.of(), List.of());
     }
 
-    /** Asks for entries: in a packet answered by {@link News}, in a stream by {@link Chunk}. */
+    /** Requests entries. The answer is {@link News} in a packet, and a {@link Chunk} on a stream. */
     record Want(List<Long> hashes) implements StateFrame {}
 
     /**
-     * How much there is, in a few bytes: begins an exchange, in a packet. Whoever has the same answers with the same; otherwise with
-     * {@link Cells}.
+     * Begins an exchange, in a packet of a few bytes. A member with the same state answers with its own summary, any
+     * other with {@link Cells}.
      *
-     * @param number of the exchange, chosen by whoever begins it
+     * @param number of the exchange, chosen by its initiator
      * @param answer whether this is an answer
      * @param sum of the hashes of all entries
      * @param count of entries
-     * @param settled how far the sender has forgotten what was deleted
+     * @param settled the sender's horizon and clock
      */
     record Summary(int number, boolean answer, long sum, int count, Settled settled) implements StateFrame {}
 
@@ -68,14 +69,16 @@ public sealed interface StateFrame {
         }
     }
 
-    /** Asks for the first so many cells; answered by {@link Cells}, in a stream, or in a packet if they fit. */
+    /**
+     * Requests the first {@code count} cells. The answer is {@link Cells}, on a stream or, if they fit, in a packet.
+     */
     record MoreCells(int number, int count) implements StateFrame {}
 
     /**
      * Cells of the sender's {@link Sketch}.
      *
      * @param number of the exchange
-     * @param count of entries there
+     * @param count of the sender's entries
      * @param settled see {@link Summary}
      * @param cells from the first on; none if the difference is too large for them, or the sender is busy fetching
      */
@@ -84,25 +87,31 @@ public sealed interface StateFrame {
     /**
      * A cell of a sketch.
      *
-     * @param sum of the hashes that fall into it, bit by bit without carry
-     * @param check the same of their check values
+     * @param sum the XOR of the hashes that fall into it
+     * @param check the XOR of their check values
      * @param count how many they are
      */
     record Cell(long sum, int check, int count) {}
 
-    /** Asks for all entries behind that id, or from the first on: in a stream, answered by {@link Chunk}. */
+    /**
+     * Requests all entries after that id, or all if it is null. Sent over a stream, and answered by a {@link Chunk}.
+     */
     record FetchAll(@Nullable EntryId after) implements StateFrame {}
 
     /**
      * Entries over a stream.
      *
      * @param entries in the order of their ids if all were asked for
-     * @param more whether there are more; in reply to an {@link Offer}, whether it has to go to another member, too
+     * @param more whether there are more; in reply to an {@link Offer}, whether the offer has to go to another member
+     *     as well
      * @param total how many the sender has in all
      * @param settled see {@link Summary}
      */
     record Chunk(List<Entry> entries, boolean more, int total, Settled settled) implements StateFrame {}
 
-    /** Entries that the other side has not got, over a stream; answered by a {@link Chunk} that names the versions that the sender should give up. */
+    /**
+     * Entries that the other side lacks, over a stream. The answer is a {@link Chunk} that names the versions which the
+     * sender should drop.
+     */
     record Offer(List<Entry> entries) implements StateFrame {}
 }

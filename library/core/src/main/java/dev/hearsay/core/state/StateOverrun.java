@@ -1,6 +1,9 @@
 package dev.hearsay.core.state;
 
-/** A write is refused because this node has written faster than it can hand out. It may try again after a while; nothing has been changed. */
+/**
+ * A write was refused because this node has written faster than it can send. Nothing has changed, and the caller may
+ * try again later.
+ */
 public final class StateOverrun extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
@@ -11,7 +14,7 @@ public final class StateOverrun extends IllegalStateException {
         this.retryAfterMillis = retryAfterMillis;
     }
 
-    /** When there is room again, as far as can be foreseen: milliseconds. */
+    /** Returns an estimate of the milliseconds until there is room again. */
     public long retryAfterMillis() {
         return retryAfterMillis;
     }

@@ -20,13 +20,14 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries that a node keeps, of each id the greatest it has heard of; with a sum over all hashes and a {@link Sketch} that follow its
- * changes, so that comparing with another node costs the same for any number of entries.
+ * Holds the greatest known version of each entry. It keeps a sum of all hashes and a {@link Sketch} up to date, so
+ * comparing with another node costs the same for any number of entries.
  *
- * <p>An id keeps one slot of an array for as long as it is here. So a new version of an entry changes neither the order nor the index of ids.
+ * <p>An id keeps one slot of an array for as long as it is here. A new version therefore changes neither the order nor
+ * the index of ids.
  */
 final class StateTable {
-    /** Cells that are kept up from the start; more are made when they are asked for. A packet holds about as many. */
+    /** Cells that are maintained from the start, about as many as a packet holds. More are computed on demand. */
     static final int KEPT_CELLS = 64;
 
     private static final int SLACK = 1024;
@@ -52,7 +53,9 @@ final class StateTable {
 
     private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
 
-    /** The entry that was found by its id or put last, and its slot. Merging one entry asks for its id several times. */
+    /**
+     * The entry that was last found by its id or put, and its slot. Merging one entry looks its id up several times.
+     */
     private @Nullable Entry lastFound;
 
     private int lastSlot;
@@ -104,7 +107,7 @@ final class StateTable {
         return slot == SlotIndex.NONE ? null : at(slot);
     }
 
-    /** Returns the entries that are here of those with these hashes, in a list that the caller may change. */
+    /** Returns the entries with these hashes that the table has, in a list that the caller may change. */
     List<Entry> findAll(List<Long> hashes) {
         List<Entry> found = new ArrayList<>();
         for (long hash : hashes) {
@@ -120,7 +123,10 @@ final class StateTable {
         return byHash.slot(hash) != SlotIndex.NONE;
     }
 
-    /** Whether every version that was put here with that stamp or a later one is still here. That spares a search for each. */
+    /**
+     * Returns whether every version that was put here with that stamp or a later one is still here. That spares a
+     * search for each.
+     */
     boolean keptSince(long stamp) {
         return stamp > latestGone;
     }
@@ -130,15 +136,16 @@ final class StateTable {
         byHash.forEach(action);
     }
 
-    /** The entry of each slot at this moment. It never changes, and any thread may read it. */
+    /** Returns the entry of each slot at this moment. It never changes, and any thread may read it. */
     IntFunction<Entry> snapshot() {
         PersistentArray<Entry> version = slots.snapshot();
         return slot -> Objects.requireNonNull(version.get(slot));
     }
 
     /**
-     * Reads the memory that merging these entries will need; changes nothing. One look-up waits for several cache misses in turn. Step by step
-     * for a whole packet, the processor waits for many at once (group prefetching).
+     * Pulls the memory that merging these entries will need into the cache, and changes nothing. A single look-up waits
+     * for several cache misses in turn. Taking each step for the whole packet lets the processor wait for many at once
+     * (group prefetching).
      */
     void prefetch(List<StateFrame.Pushed> news) {
         if (news.size() < 2 || size() < CACHED_ENTRIES) {
@@ -176,12 +183,12 @@ final class StateTable {
         prefetched = read;
     }
 
-    /** All entries by id; read only. */
+    /** Returns a read-only view of all entries by id. */
     NavigableMap<EntryId, Entry> entries() {
         return entries;
     }
 
-    /** Puts an entry in the place of another with its id, if there was one. */
+    /** Adds an entry, or replaces the version with its id. */
     Event.StateChanged put(Entry entry) {
         Entry before = find(entry.id());
         int slot = before == null ? freeSlot() : lastSlot;
@@ -228,7 +235,7 @@ final class StateTable {
         return Objects.requireNonNull(slots.get(slot));
     }
 
-    /** Not {@link EntryId#hashCode}: keys come from users, and that collides on demand. */
+    /** Hashes an id with the seed. Keys come from users, who could make {@link EntryId#hashCode} collide. */
     @SuppressWarnings("ReferenceEquality") // A shortcut: an equal name has the same hash.
     private int tag(EntryId id) {
         if (id.collection() != lastCollection) {
@@ -247,11 +254,11 @@ final class StateTable {
         tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
     }
 
-    /** Versions that were replaced do not stay in the queue until their end, if they are many. */
+    /** Queues an entry by its end, and purges replaced versions from the queue when they are many. */
     private void enqueue(PriorityQueue<Entry> queue, Entry entry) {
         queue.add(entry);
         if (queue.size() > 2 * (entry.deleted() ? size() - live : live) + SLACK) {
-            // A tombstone that went and came again would be there twice.
+            // A tombstone that was dropped and merged again would be queued twice.
             Set<Long> seen = new HashSet<>();
             queue.removeIf(each -> !contains(each.hash()) || !seen.add(each.hash()));
         }
@@ -264,30 +271,30 @@ final class StateTable {
         return queue.peek();
     }
 
-    /** Returns the entry that expires first, or has; null if none does. */
+    /** Returns the entry with the earliest expiry, which may be past; null if none has one. */
     @Nullable Entry firstExpiring() {
         return first(expiring);
     }
 
-    /** Returns the entry that was or will be {@linkplain Entry#over over} first; null if all hold for good. */
+    /** Returns the entry with the earliest {@link Entry#over}; null if none is deleted or has an expiry. */
     @Nullable Entry firstEnding() {
         Entry tombstone = first(tombstones);
         Entry expired = first(expiring);
         return tombstone == null || (expired != null && expired.over() < tombstone.over()) ? expired : tombstone;
     }
 
-    /** Returns the end of that entry; {@link Long#MAX_VALUE} if there is none. */
+    /** Returns the end of {@link #firstEnding}; {@link Long#MAX_VALUE} if there is none. */
     long firstOver() {
         Entry first = firstEnding();
         return first == null ? Long.MAX_VALUE : first.over();
     }
 
-    /** What the tombstones take in memory, about. */
+    /** Returns the approximate memory that the tombstones take. */
     long tombstoneBytes() {
         return tombstoneBytes;
     }
 
-    /** At least so many cells. */
+    /** Returns a sketch with at least that many cells. */
     Sketch sketch(int cells) {
         return sketch.get(cells);
     }
@@ -300,12 +307,12 @@ final class StateTable {
         return sorted.size();
     }
 
-    /** How many are no tombstones. */
+    /** Returns how many entries are not tombstones. */
     int live() {
         return live;
     }
 
-    /** What all entries take in memory, about. */
+    /** Returns the approximate memory that all entries take. */
     long bytes() {
         return bytes;
     }

@@ -23,7 +23,7 @@ final class SyncPoints {
         this.tombstones = tombstones;
     }
 
-    /** Goes on where an earlier process was in sync. */
+    /** Continues from the stamp up to which an earlier process was in sync. */
     void restore(long stamp) {
         inSync = stamp;
     }
@@ -42,8 +42,8 @@ final class SyncPoints {
     }
 
     /**
-     * Another member has all that is here but these. That counts for nothing while this node's clock may be ahead: that member's is, too, and
-     * those whose clocks are right do not take what this node writes.
+     * Confirms all own writes except these, which another member lacks. Confirms nothing while this node's clock may be
+     * ahead: that member's clock is then ahead too, and members with right clocks refuse the writes.
      */
     void lacking(List<Long> hashes, long now) {
         if (!clocks.mayBeAhead(now)) {
@@ -51,14 +51,17 @@ final class SyncPoints {
         }
     }
 
-    /** Another member had at that stamp all that was here; likewise. */
+    /**
+     * Confirms the own writes up to that stamp, at which another member had the same state. The clock matters as in
+     * {@link #lacking}.
+     */
     void equal(long stamp, long now) {
         if (!clocks.mayBeAhead(now)) {
             unreplicated.equal(stamp);
         }
     }
 
-    /** This node has all that another had at that stamp. */
+    /** Records that this node has everything that another member had at that stamp. */
     void caughtUp(long stamp, StateFrame.Settled theirs, long now, Outbox out) {
         if (isClose(theirs, now)) {
             inSync = Math.max(inSync, stamp);
@@ -67,7 +70,10 @@ final class SyncPoints {
         }
     }
 
-    /** Whether the other clock is within the skew of this node's. If not, one of them is wrong, and the other's horizon means nothing here. */
+    /**
+     * Returns whether the other clock is within the skew of this node's. If not, one of them is wrong, and the other's
+     * horizon means nothing here.
+     */
     private boolean isClose(StateFrame.Settled theirs, long now) {
         return Math.abs(theirs.wallMillis() - context.clock().wallMillis(now))
                 <= context.config().skewNanos() / 1_000_000;

@@ -16,7 +16,10 @@ import dev.hearsay.core.Outbox;
  * with: the time of the latest tombstone dropped there.
  */
 final class TombstoneCollector {
-    /** Few tombstones stay for so many promised absences: a week by default, to cover a machine that is off over the holidays. */
+    /**
+     * While tombstones are few, they stay for this many promised absences: a week by default, to cover a machine that
+     * is off over the holidays.
+     */
     private static final int SPARE_ABSENCES = 7;
 
     /** Tombstones are few while they take no more than this part of a limit, and the state is crowded when less is free. A guess. */
@@ -30,11 +33,13 @@ final class TombstoneCollector {
     private final Merging merging;
     private final OtherClocks clocks;
 
-    /** The least age of a tombstone that is dropped from a crowded state, from one with many tombstones, and from any other. */
-    private final long leastMillis;
+    /**
+     * The age at which a tombstone is dropped from a crowded state, from one with many tombstones, and from any other.
+     */
+    private final long minAgeMillis;
 
     private final long promisedMillis;
-    private final long mostMillis;
+    private final long maxAgeMillis;
 
     /** Since when the wall clock has been neither set nor in doubt, and its {@link HybridClock#steps} then. */
     private long steadySince;
@@ -48,9 +53,9 @@ final class TombstoneCollector {
         this.table = context.table();
         this.merging = merging;
         this.clocks = clocks;
-        this.leastMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
-        this.promisedMillis = leastMillis + absenceNanos / NANOS_PER_MILLI;
-        this.mostMillis = leastMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
+        this.minAgeMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
+        this.promisedMillis = minAgeMillis + absenceNanos / NANOS_PER_MILLI;
+        this.maxAgeMillis = minAgeMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
     }
 
     /** Returns what others are told of this node's horizon and clock. */
@@ -65,12 +70,12 @@ final class TombstoneCollector {
 
     /** Adopts the horizon of a member that this node has caught up with. */
     void adopt(StateFrame.Settled theirs, long now, Outbox out) {
-        dropUpTo(Math.min(theirs.dropped(), before(clock.wallMillis(now), leastMillis)), now, out);
+        dropUpTo(Math.min(theirs.dropped(), before(clock.wallMillis(now), minAgeMillis)), now, out);
     }
 
-    /** Takes the horizon back if the clock was set back behind it: what is written from here on would count as long over. */
+    /** Resets the horizon if the clock was set back behind it. New tombstones would otherwise be dropped at once. */
     void onClock(long now) {
-        if (merging.horizon() > before(clock.wallMillis(now), leastMillis - config.skewNanos() / NANOS_PER_MILLI)) {
+        if (merging.horizon() > before(clock.wallMillis(now), minAgeMillis - config.skewNanos() / NANOS_PER_MILLI)) {
             merging.forgetHorizon();
         }
     }
@@ -82,7 +87,7 @@ final class TombstoneCollector {
             steadySince = now;
         }
         long wallMillis = clock.wallMillis(now);
-        long least = before(wallMillis, leastMillis);
+        long least = before(wallMillis, minAgeMillis);
         if (table.firstOver() > least) {
             return;
         }
@@ -99,16 +104,16 @@ final class TombstoneCollector {
                 first = table.firstOver()) {
             merging.dropUpTo(first, out);
         }
-        tellIfEarly(horizon, now, out);
+        reportIfEarly(horizon, now, out);
     }
 
     private long keptMillis(boolean trusted) {
         if (crowded()) {
-            return leastMillis;
+            return minAgeMillis;
         }
         boolean many = table.size() - table.live() > config.maxEntries() / TENTH
                 || table.tombstoneBytes() > config.maxBytes() / TENTH;
-        return !trusted ? Long.MAX_VALUE : many ? promisedMillis : mostMillis;
+        return !trusted ? Long.MAX_VALUE : many ? promisedMillis : maxAgeMillis;
     }
 
     private boolean crowded() {
@@ -120,18 +125,18 @@ final class TombstoneCollector {
         long horizon = merging.horizon();
         if (stamp > horizon) {
             merging.dropUpTo(stamp, out);
-            tellIfEarly(horizon, now, out);
+            reportIfEarly(horizon, now, out);
         }
     }
 
-    private void tellIfEarly(long horizonBefore, long now, Outbox out) {
+    private void reportIfEarly(long horizonBefore, long now, Outbox out) {
         long ageMillis = clock.wallMillis(now) - HybridClock.millis(merging.horizon());
-        if (merging.horizon() > horizonBefore && ageMillis < promisedMillis - leastMillis) {
+        if (merging.horizon() > horizonBefore && ageMillis < promisedMillis - minAgeMillis) {
             out.emit(new Event.StateTombstonesCut(ageMillis));
         }
     }
 
-    /** Returns the stamp that lies so long before a time of day; 0 if that is before 1970. */
+    /** Returns the stamp that lies {@code millis} before a wall time; 0 if that is before 1970. */
     private static long before(long wallMillis, long millis) {
         return HybridClock.at(Math.max(0, wallMillis - millis));
     }

@@ -17,14 +17,14 @@ final class UnreplicatedWrites {
     private static final long UNKNOWN = Long.MIN_VALUE;
 
     /**
-     * One of them.
+     * An unreplicated write.
      *
-     * @param after the stamp of what another had written in its place before; 0 if there was nothing
-     * @param at when it was written; {@link #UNKNOWN} if an earlier process has
-     * @param wallMillis what the clock showed then
+     * @param after the stamp of the other writer's version that it replaced; 0 if there was none
+     * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
+     * @param wallMillis what the wall clock showed then
      */
     private record Written(Entry entry, long after, long at, long wallMillis) {
-        /** With the stamp that it would have had, were the clock always what it is now. */
+        /** Returns this write with the stamp that it would have had if the clock had been right. */
         Written setRight(HybridClock clock, long latest) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
@@ -41,14 +41,14 @@ final class UnreplicatedWrites {
     /** A bit for each writer that was ever here. Most entries are other members', and need no search. */
     private long writers;
 
-    /** This node has written an entry in the place of another, at a time of its monotonic clock. */
+    /** Adds a write that replaced {@code before}, at a time of the monotonic clock. */
     void wrote(@Nullable Entry before, Entry entry, long at, long wallMillis) {
         Written known = before == null ? null : entries.remove(before.hash());
         long after = before == null ? 0 : before.time();
         add(new Written(entry, known == null ? after : known.after, at, wallMillis));
     }
 
-    /** An earlier process of this node has written an entry. */
+    /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
         add(new Written(entry, 0, UNKNOWN, 0));
     }
@@ -66,14 +66,14 @@ final class UnreplicatedWrites {
         return Long.rotateLeft(1, (int) (entry.writer() >>> Integer.SIZE));
     }
 
-    /** Something took the place of that entry, or another member has confirmed it. */
+    /** Removes a write that was replaced, or that another member has confirmed. */
     void replaced(@Nullable Entry before) {
         if (before != null && mayContain(before)) {
             entries.remove(before.hash());
         }
     }
 
-    /** Returns them, the oldest first. */
+    /** Returns the writes, the oldest first. */
     List<Entry> entries() {
         return entries.values().stream().map(Written::entry).toList();
     }
@@ -82,7 +82,7 @@ final class UnreplicatedWrites {
         return entries.size();
     }
 
-    /** Another member has all that is here but these. */
+    /** Removes all writes except those that another member lacks. */
     void lacking(Collection<Long> hashes) {
         if (!entries.isEmpty()) {
             Set<Long> lacking = new HashSet<>(hashes);
@@ -90,12 +90,12 @@ final class UnreplicatedWrites {
         }
     }
 
-    /** Another member had at that stamp all that was here. */
+    /** Removes the writes up to a stamp at which another member had the same state. */
     void equal(long stamp) {
         entries.values().removeIf(written -> written.entry.time() <= stamp);
     }
 
-    /** Up to which stamp, that one at most, others have what this node has written. */
+    /** Returns the stamp up to which others have this node's writes, but at most {@code stamp}. */
     long shared(long stamp) {
         long shared = stamp;
         for (Written written : entries.values()) {
@@ -105,20 +105,20 @@ final class UnreplicatedWrites {
     }
 
     /**
-     * The clock was ahead and has been set back: what was stamped ahead of the latest stamp that others take gets a right one.
+     * Restamps the writes that are stamped after {@code latest}, once a clock that was ahead has been set back.
      *
-     * @return the entries as they are to be from now on
+     * @return the restamped entries
      */
     List<Entry> setRight(HybridClock clock, long latest) {
-        List<Entry> anew = new ArrayList<>();
+        List<Entry> restamped = new ArrayList<>();
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
                 Written right = wrong.setRight(clock, latest);
                 entries.remove(wrong.entry.hash());
                 add(right);
-                anew.add(right.entry);
+                restamped.add(right.entry);
             }
         }
-        return anew;
+        return restamped;
     }
 }

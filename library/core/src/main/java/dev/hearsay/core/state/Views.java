@@ -12,13 +12,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What entries say together: the values of the shared types, as pure functions of a map of entries by id and of the time. Times are in
- * milliseconds since 1970: entries end.
+ * Computes the values of the shared types, as pure functions of the entries by id and of the time. The time, in
+ * milliseconds since 1970, decides which entries have expired.
  */
 public final class Views {
     private Views() {}
 
-    /** What a member says of itself, by key: only what its present incarnation says, that is, whoever wrote the empty key. */
+    /**
+     * Returns a member's facts by key. Only those of its present process count, which is the writer of the empty key.
+     */
     public static SortedMap<Bytes, Bytes> facts(NavigableMap<EntryId, Entry> entries, String member, long wallMillis) {
         SortedMap<Bytes, Bytes> facts = sorted();
         Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
@@ -30,7 +32,7 @@ public final class Views {
         return facts;
     }
 
-    /** One of {@link #facts}; null if there is none. */
+    /** Returns one of the {@link #facts}; null if there is none. */
     public static @Nullable Bytes fact(
             NavigableMap<EntryId, Entry> entries, String member, Bytes key, long wallMillis) {
         Entry entry = entries.get(EntryId.first(StateKind.FACT, member, key));
@@ -43,14 +45,14 @@ public final class Views {
         return boot != null && boot.holds(wallMillis) && fact.writer() == boot.writer() && fact.holds(wallMillis);
     }
 
-    /** The value of a key of a map; null if there is none. */
+    /** Returns the value of a key of a map; null if there is none. */
     public static @Nullable Bytes mapValue(
             NavigableMap<EntryId, Entry> entries, String map, Bytes key, long wallMillis) {
         Entry entry = entries.get(EntryId.first(StateKind.MAP, map, key));
         return entry != null && entry.holds(wallMillis) ? entry.value() : null;
     }
 
-    /** A map. */
+    /** Returns the keys and values of a map. */
     public static SortedMap<Bytes, Bytes> map(NavigableMap<EntryId, Entry> entries, String map, long wallMillis) {
         SortedMap<Bytes, Bytes> values = sorted();
         for (Entry entry : collection(entries, StateKind.MAP, map)) {
@@ -61,7 +63,7 @@ public final class Views {
         return values;
     }
 
-    /** The elements of a set. */
+    /** Returns the elements of a set. */
     public static SortedSet<Bytes> set(NavigableMap<EntryId, Entry> entries, String set, long wallMillis) {
         SortedSet<Bytes> elements = new TreeSet<>(EntryId::compare);
         for (Entry entry : collection(entries, StateKind.SET, set)) {
@@ -72,7 +74,7 @@ public final class Views {
         return elements;
     }
 
-    /** Whether an element is in a set. */
+    /** Returns whether an element is in a set. */
     public static boolean contains(NavigableMap<EntryId, Entry> entries, String set, Bytes element, long wallMillis) {
         for (Entry entry : key(entries, StateKind.SET, set, element)) {
             if (entry.holds(wallMillis)) {
@@ -82,7 +84,7 @@ public final class Views {
         return false;
     }
 
-    /** The value of a counter: 0 if nobody has counted. It wraps around like a {@code long}. */
+    /** Returns the value of a counter: 0 if nobody has counted. It wraps around like a {@code long}. */
     public static long counter(NavigableMap<EntryId, Entry> entries, String counter, long wallMillis) {
         long value = 0;
         for (Entry entry : collection(entries, StateKind.COUNTER, counter)) {
@@ -93,7 +95,10 @@ public final class Views {
         return value;
     }
 
-    /** The values of a register: none if it is empty, several if some did not know of each other, in the order of their owners. */
+    /**
+     * Returns the values of a register in the order of their owners: none if it is empty, several after concurrent
+     * writes.
+     */
     public static List<Bytes> register(NavigableMap<EntryId, Entry> entries, String register, long wallMillis) {
         List<Bytes> values = new ArrayList<>();
         for (Entry entry : collection(entries, StateKind.REGISTER, register)) {
@@ -104,14 +109,14 @@ public final class Views {
         return values;
     }
 
-    /** The names of all collections of a kind in which something is. */
+    /** Returns the names of the collections of a kind that are not empty. */
     public static SortedSet<String> names(NavigableMap<EntryId, Entry> entries, int kind, long wallMillis) {
         SortedSet<String> names = collections(entries, kind);
         names.removeIf(name -> collection(entries, kind, name).stream().noneMatch(entry -> entry.holds(wallMillis)));
         return names;
     }
 
-    /** The names of all collections of a kind of which there are entries, over or not. */
+    /** Returns the names of the collections of a kind that have entries, even if those are deleted or expired. */
     public static SortedSet<String> collections(NavigableMap<EntryId, Entry> entries, int kind) {
         SortedSet<String> names = new TreeSet<>();
         EntryId id = entries.ceilingKey(EntryId.first(kind, ""));
@@ -122,13 +127,13 @@ public final class Views {
         return names;
     }
 
-    /** All entries of a collection, over or not. */
+    /** Returns all entries of a collection, including deleted and expired ones. */
     public static Collection<Entry> collection(NavigableMap<EntryId, Entry> entries, int kind, String name) {
         return entries.subMap(EntryId.first(kind, name), true, EntryId.behind(kind, name), false)
                 .values();
     }
 
-    /** All entries of a key, over or not: one of each owner. */
+    /** Returns all entries of a key, one for each owner, including deleted and expired ones. */
     public static Collection<Entry> key(NavigableMap<EntryId, Entry> entries, int kind, String name, Bytes key) {
         return entries.subMap(EntryId.first(kind, name, key), true, EntryId.last(kind, name, key), true)
                 .values();

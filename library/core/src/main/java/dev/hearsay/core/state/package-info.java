@@ -1,7 +1,7 @@
 /**
- * What the cluster knows beside its members: facts that each member tells of itself, and maps, sets, counters and registers that all
- * share. Everything is {@linkplain dev.hearsay.core.state.Entry entries}, of which two nodes keep the greater one: so they converge,
- * in whatever order they hear what.
+ * Shared state: facts that each member publishes about itself, and maps, sets, counters and registers that all members
+ * write. Everything consists of {@linkplain dev.hearsay.core.state.Entry entries}. Of two versions every node keeps the
+ * greater one, so nodes converge in whatever order the versions arrive.
  *
  * <pre>
  *   the member that writes                                     every other member
@@ -16,8 +16,8 @@
  *   Exchange.onTick ========== what the other misses =======&gt;
  * </pre>
  *
- * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun},
- * {@link dev.hearsay.core.state.StateVitals}. Everything else here is internal.
+ * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun}, {@link
+ * dev.hearsay.core.state.StateVitals}. Everything else here is internal.
  */
 @NullMarked
 package dev.hearsay.core.state;

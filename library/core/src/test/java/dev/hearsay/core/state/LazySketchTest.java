@@ -29,7 +29,7 @@ class LazySketchTest {
     @Example
     void so_has_a_large_one_with_more_changes_than_may_wait() {
         for (int pass = 0; pass < 2; pass++) {
-            for (int key = 0; key < 2 * LazySketch.MOST_WAITING + 1; key++) {
+            for (int key = 0; key < 2 * LazySketch.MAX_WAITING + 1; key++) {
                 put(key);
             }
             assertCells(StateTable.KEPT_CELLS);

@@ -48,19 +48,19 @@ class PartsTest {
     void a_queue_that_is_full_drops_what_was_told_most_often() {
         HotQueue queue = new HotQueue();
         List<HotEntry> added = new ArrayList<>();
-        for (int i = 0; i < HotQueue.MOST; i++) {
+        for (int i = 0; i < HotQueue.MAX_ENTRIES; i++) {
             added.add(new HotEntry(entry("e" + i, i % 5), 0, false));
             assertFalse(queue.add(added.get(i)));
         }
         queue.told(added.get(3));
         assertTrue(queue.add(new HotEntry(entry("one more", 7), 0, false)));
-        assertEquals(HotQueue.MOST, queue.size());
+        assertEquals(HotQueue.MAX_ENTRIES, queue.size());
         assertFalse(queue.holds(added.get(3).entry));
         for (int i = 0; i < 100; i++) {
             assertTrue(queue.add(new HotEntry(entry("more" + i, 7), 0, false)));
         }
-        assertEquals(HotQueue.MOST, queue.size());
-        assertEquals(HotQueue.MOST, queue.inTurn().size());
+        assertEquals(HotQueue.MAX_ENTRIES, queue.size());
+        assertEquals(HotQueue.MAX_ENTRIES, queue.inTurn().size());
     }
 
     @Property(tries = 200)

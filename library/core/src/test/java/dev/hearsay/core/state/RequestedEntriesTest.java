@@ -72,8 +72,8 @@ class RequestedEntriesTest {
 
     @Test
     void what_an_overload_has_left_makes_room_after_two_exchanges() {
-        announce(0, RequestedEntries.MOST, FIRST, 0);
-        announce(0, RequestedEntries.MOST, SECOND, 0);
+        announce(0, RequestedEntries.MAX_AWAITED, FIRST, 0);
+        announce(0, RequestedEntries.MAX_AWAITED, SECOND, 0);
         requested.askAgain(1_999 * MILLI, out);
         assertFalse(requested.add(-1, FIRST, false, 1_999 * MILLI));
         requested.askAgain(2_000 * MILLI, out);
