@@ -61,7 +61,7 @@ public final class Address {
         return of(new byte[] {(byte) a, (byte) b, (byte) c, (byte) d}, port);
     }
 
-    /** A copy of the IP address bytes: 4 or 16, as they arrived. */
+    /** Returns a copy of the IP address bytes: 4 or 16, as they arrived. */
     public byte[] ip() {
         return ip.clone();
     }
@@ -71,24 +71,24 @@ public final class Address {
         System.arraycopy(ip, 0, target, index, ip.length);
     }
 
-    /** One byte of the IP address as it arrived, 0 to 255; the index is below {@link #ipLength}. */
+    /** Returns one byte of the IP address as it arrived, 0 to 255. The index must be below {@link #ipLength}. */
     public int ipByte(int index) {
         return ip[index] & 0xFF;
     }
 
-    /** How many bytes the IP address has: 4 or 16. */
+    /** Returns how many bytes the IP address has: 4 or 16. */
     public int ipLength() {
         return ip.length;
     }
 
-    /** The port, 0 to 65535, for UDP and TCP alike. */
+    /** Returns the port, 0 to 65535, for UDP and TCP alike. */
     public int port() {
         return port;
     }
 
     /**
-     * Whether the IP addresses of both begin with the same bits. An IPv4-mapped address counts as the IPv4 address that it
-     * means; IPv4 and IPv6 addresses have no bits in common.
+     * Returns whether the IP addresses of both begin with the same bits. An IPv4-mapped address counts as the IPv4
+     * address that it means; IPv4 and IPv6 addresses have no bits in common.
      *
      * @param bits how many bits to compare: 0 to 32 for IPv4, to 128 for IPv6
      */
@@ -106,7 +106,7 @@ public final class Address {
         return ignored == Byte.SIZE || (ip[from + whole] ^ other.ip[otherFrom + whole]) >> ignored == 0;
     }
 
-    /** Whether both mean the same endpoint; an IPv4 address equals its IPv4-mapped form. */
+    /** Returns whether both mean the same endpoint; an IPv4 address equals its IPv4-mapped form. */
     @Override
     public boolean equals(Object other) {
         if (this == other) {
@@ -125,19 +125,19 @@ public final class Address {
         return hash;
     }
 
-    /** The IP address alone, as RFC 5952 writes it: {@code 10.0.0.1} or {@code fe80::1}. */
+    /** Returns the IP address alone, as RFC 5952 writes it: {@code 10.0.0.1} or {@code fe80::1}. */
     public String host() {
         return IpText.text(ip);
     }
 
-    /** {@code 10.0.0.1:7946}, or {@code [fe80::1]:7946}. */
+    /** Returns {@code 10.0.0.1:7946} or {@code [fe80::1]:7946}. */
     @Override
     public String toString() {
         String host = host();
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
 
-    /** Index of the first byte that counts: 12 for an IPv4-mapped address, otherwise 0. */
+    /** Returns the index of the first byte that counts: 12 for an IPv4-mapped address, otherwise 0. */
     private static int significant(byte[] ip) {
         if (ip.length != 16 || ip[10] != -1 || ip[11] != -1) {
             return 0;

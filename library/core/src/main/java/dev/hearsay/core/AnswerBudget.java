@@ -1,22 +1,24 @@
 package dev.hearsay.core;
 
 /**
- * How much may be sent in answer to the packet at hand. Whoever forges the sender of a packet has the answer sent to a
- * victim; if answers could be longer than the packet, the cluster would multiply what an attacker can send. So all
- * answers to one packet together never exceed it, headers included, unless it was authenticated.
+ * Limits the answers to the packet that is being handled.
+ *
+ * <p>An attacker who forges a packet's sender has the answer sent to a victim. If answers could be longer than the
+ * packet, the cluster would amplify the attack. So all answers to one packet together, headers included, never exceed
+ * its length, unless it was authenticated.
  */
 public final class AnswerBudget {
     /** See {@link Node#ANY_LENGTH}. */
     static final int ANY_LENGTH = Integer.MAX_VALUE;
 
-    /** What IPv4 and UDP add to each packet: many small answers are no way around the rule. */
+    /** The IPv4 and UDP headers of each packet. They count, so that many small answers cannot evade the limit. */
     private static final int HEADERS = 28;
 
     private long left;
     private boolean limited;
     private boolean answered;
 
-    /** A packet of that many bytes has arrived; {@link #ANY_LENGTH} if its sender is authenticated. */
+    /** Starts the budget for a packet of that length, or for {@link #ANY_LENGTH} if its sender is authenticated. */
     void refill(int packetBytes) {
         left = (long) packetBytes + HEADERS;
         limited = packetBytes != ANY_LENGTH;
@@ -24,10 +26,10 @@ public final class AnswerBudget {
     }
 
     /**
-     * Sets all that is left aside for an answer that is sent later.
+     * Reserves the rest of the budget for an answer that is sent later.
      *
-     * @param least bytes of that answer
-     * @return how long it may be then; 0 if there is no room for it
+     * @param least the bytes that this answer needs
+     * @return how long the answer may be; 0 if there is no room for it
      */
     public int reserve(int least) {
         int later = left();
@@ -38,23 +40,23 @@ public final class AnswerBudget {
         return later;
     }
 
-    /** Longest packet that may still be sent; not positive if none. */
+    /** Returns the length of the longest packet that may still be sent; 0 or less if none may. */
     public int left() {
         return (int) Math.min(left - HEADERS, Integer.MAX_VALUE);
     }
 
-    /** A packet of that many bytes is sent in answer. */
+    /** Charges an answer of that length. */
     public void spend(int packetBytes) {
         answered = true;
         left -= (long) packetBytes + HEADERS;
     }
 
-    /** Whether whoever sent the packet has a key of the cluster. */
+    /** Returns whether the packet's sender has a key of the cluster. */
     public boolean authenticated() {
         return !limited;
     }
 
-    /** Whether nothing has been sent in answer to the packet yet. */
+    /** Returns whether the packet has had no answer yet. */
     public boolean whole() {
         return !answered;
     }

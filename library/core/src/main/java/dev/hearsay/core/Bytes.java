@@ -10,7 +10,7 @@ public final class Bytes {
     /** No bytes at all. */
     public static final Bytes EMPTY = new Bytes(new byte[0]);
 
-    /** As many are shown of longer ones. */
+    /** {@link #toString} shows at most this many bytes. */
     private static final int MAX_SHOWN = 512;
 
     private final byte[] content;
@@ -32,7 +32,7 @@ public final class Bytes {
         return content.length == 0 ? EMPTY : new Bytes(content);
     }
 
-    /** The bytes of a text, in UTF-8. */
+    /** Returns the bytes of a text, in UTF-8. */
     public static Bytes of(String text) {
         return adopt(requireNonNull(text, "text is null").getBytes(StandardCharsets.UTF_8));
     }
@@ -42,12 +42,12 @@ public final class Bytes {
         return content.length;
     }
 
-    /** The byte at the index, 0 to {@code length() - 1}. */
+    /** Returns the byte at the index, 0 to {@code length() - 1}. */
     public byte at(int index) {
         return content[index];
     }
 
-    /** A copy of the bytes. */
+    /** Returns a copy of the bytes. */
     public byte[] toArray() {
         return content.clone();
     }
@@ -71,19 +71,20 @@ public final class Bytes {
         return hash;
     }
 
-    /** The text that these bytes are in UTF-8, all of it; what is none becomes U+FFFD. */
+    /** Decodes all bytes as UTF-8. Malformed sequences become U+FFFD. */
     public String text() {
         return new String(content, StandardCharsets.UTF_8);
     }
 
-    /** All of them in lower-case hexadecimal, two digits a byte. */
+    /** Returns all bytes in lower-case hexadecimal, two digits a byte. */
     public String hex() {
         return hex(content);
     }
 
     /**
-     * For a person: the text, if they are one in UTF-8 that can be printed, else {@link #hex()}. Of more than {@value #MAX_SHOWN} bytes the first
-     * ones, and how many there are. Programs read {@link #text()}, {@link #hex()} or {@link #toArray()}, which mean the same whatever the bytes are.
+     * Returns a form for people: the text if the bytes are printable UTF-8, otherwise {@link #hex()}. More than
+     * {@value #MAX_SHOWN} bytes are cut short, and their length is added. Programs should use {@link #text()},
+     * {@link #hex()} or {@link #toArray()}, whose form does not depend on the content.
      */
     @Override
     public String toString() {
@@ -97,7 +98,9 @@ public final class Bytes {
         return shown == content.length ? readable : readable + "... (" + content.length + " bytes)";
     }
 
-    /** Whether the text stands for just these bytes, and has no control characters but tabs and ends of lines. */
+    /**
+     * Returns whether the text stands for just these bytes, and has no control characters but tabs and ends of lines.
+     */
     private static boolean isText(String text, byte[] bytes) {
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -5,12 +5,12 @@ import java.time.Duration;
 /**
  * How a node behaves. Immutable; made from a preset, changed through {@link #toBuilder()}.
  *
- * <p>The presets carry memberlist's numbers but for the failure detector's. {@link #lan()} is the base; {@link #wan()} and {@link #local()} say only
- * what is different. What each field means, what raising it costs and what zero does is documented on the
- * {@link ConfigBuilder} method that sets it.
+ * <p>The presets have memberlist's numbers, except for the failure detector. {@link #lan()} is the base; {@link #wan()}
+ * and {@link #local()} say only what is different. What each field means, what raising it costs and what zero does is
+ * documented on the {@link ConfigBuilder} method that sets it.
  */
 public final class Config {
-    /** The default of {@link #packetBytes}. */
+    /** The default of {@link #packetBytes}: memberlist's {@code UDPBufferSize}. */
     static final int PACKET_BYTES = 1400;
 
     /** UDP payload that every path of IPv6 must carry: 1,280 bytes less the headers (RFC 8200, section 5). */
@@ -22,12 +22,17 @@ public final class Config {
         this.values = values;
     }
 
-    /** For members on one network: round trips of a few milliseconds. memberlist's {@code DefaultLANConfig}. */
+    /**
+     * Returns the preset for one network, with round trips of a few milliseconds (memberlist's
+     * {@code DefaultLANConfig}).
+     */
     public static Config lan() {
         return new ConfigBuilder().build();
     }
 
-    /** For members across regions: round trips up to a second. memberlist's {@code DefaultWANConfig}. */
+    /**
+     * Returns the preset for several regions, with round trips up to a second (memberlist's {@code DefaultWANConfig}).
+     */
     public static Config wan() {
         return new ConfigBuilder()
                 .protocolPeriod(Duration.ofSeconds(5))
@@ -44,7 +49,7 @@ public final class Config {
                 .build();
     }
 
-    /** For members on one machine. memberlist's {@code DefaultLocalConfig}. */
+    /** Returns the preset for members on one machine (memberlist's {@code DefaultLocalConfig}). */
     public static Config local() {
         return new ConfigBuilder()
                 .probeTimeout(Duration.ofMillis(200))
@@ -58,12 +63,13 @@ public final class Config {
     }
 
     /**
-     * {@link #lan()} with a failure detector that does what memberlist's does by default, Lifeguard included: fixed timeouts,
-     * its suspicion, no second opinions, no measured health, and a refusal weighs no more than silence. For comparisons. With
-     * {@code healthMax} 1, {@code suspicionMaxMult} 1, {@code confirmations} 0 and no {@code buddySystem} it is SWIM.
+     * Returns {@link #lan()} with memberlist's default failure detector, for comparisons. It has Lifeguard, fixed
+     * timeouts and memberlist's suspicion times, but no second opinions and no measured health, and it treats a refused
+     * connection as silence. With {@code healthMax} 1, {@code suspicionMaxMult} 1, {@code confirmations} 0 and no
+     * {@code buddySystem} it is plain SWIM.
      *
-     * <p>Two things have no setting and stay: a probe ends early when nothing more can come, and a member is probed once more
-     * before it is given up. Guard streams, damping and forwarding are those of {@link #lan()}.
+     * <p>Two things have no setting and stay: a probe ends early when nothing more can come, and a member is probed
+     * once more before it is given up. Guard streams, damping and forwarding are those of {@link #lan()}.
      */
     public static Config memberlist() {
         return new ConfigBuilder()
@@ -76,7 +82,7 @@ public final class Config {
                 .build();
     }
 
-    /** A builder that starts with the values of this configuration. */
+    /** Returns a builder that starts with the values of this configuration. */
     public ConfigBuilder toBuilder() {
         return new ConfigBuilder(values);
     }
@@ -182,8 +188,8 @@ public final class Config {
     }
 
     /**
-     * Bytes to which packets of several messages are filled, at most {@link #packetBytes()}: what every IPv6 path carries, unless
-     * the operator knows better and has raised that.
+     * Returns the size to which packets of several messages are filled, at most {@link #packetBytes()}. That is what
+     * every IPv6 path carries, unless the operator has raised {@code packetBytes} above its default.
      */
     public int filledBytes() {
         boolean raised = values.packetBytes > PACKET_BYTES;

@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /** Collects the values of a {@link Config}; {@link #build()} checks them together. Not thread-safe. */
 public final class ConfigBuilder {
-    /** No more than a member takes of others. */
+    /** As many guard streams as a member accepts from others. */
     static final int MAX_GUARDS = 64;
 
     long protocolPeriod = Duration.ofSeconds(1).toNanos();
@@ -101,10 +101,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The least that {@link #probeTimeout} shrinks to for a member whose round trip is known: the wait is the smoothed round
-     * trip and four times its variation, between this and {@code probeTimeout} (Jacobson, as in TCP; memberlist has a fixed
-     * timeout). Lowering it finds silence sooner and asks others in vain whenever a member collects its garbage. 0: always
-     * the whole {@code probeTimeout}. Default 100 ms (WAN 500 ms).
+     * The lower limit of the probe timeout for a member whose round trip is known. The wait is the smoothed round trip
+     * plus four times its variation, kept between this and {@link #probeTimeout} (Jacobson, as in TCP; memberlist has a
+     * fixed timeout). Lowering it finds silence sooner, but asks others in vain whenever a member pauses for garbage
+     * collection. 0: always the whole {@code probeTimeout}. Default 100 ms (WAN 500 ms).
      */
     public ConfigBuilder probeTimeoutFloor(Duration value) {
         probeTimeoutFloor = nanos("probeTimeoutFloor", value, 0);
@@ -113,8 +113,8 @@ public final class ConfigBuilder {
 
     /**
      * How many members are asked to ping one that is silent (SWIM's k; memberlist {@code IndirectChecks}). Each costs
-     * four packets per failed direct ping and divides false suspicions under loss. 0: nobody is asked. Default 3
-     * (local 1).
+     * four packets per failed direct ping and makes false suspicions under packet loss rarer. 0: nobody is asked.
+     * Default 3 (local 1).
      */
     public ConfigBuilder indirectProbes(int value) {
         indirectProbes = range("indirectProbes", value, 0, 64);
@@ -132,10 +132,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * To how many members this node keeps an idle stream, so that both ends notice at once when the other process dies
-     * (memberlist has nothing like it). Others keep as many to this node on average, so that each one more costs two TCP
-     * connections, that is two file descriptors; traffic only if they break. Only between nodes of Hearsay, with Serf as
-     * the layer above. 0: none of its own, though it accepts those of others. 0 to {@value #MAX_GUARDS}. Default 3.
+     * How many members this node keeps an idle stream to, so that each end notices at once when the other process dies
+     * (memberlist has nothing like it). On average others keep as many to this node, so each guard costs two TCP
+     * connections and two file descriptors. They cause traffic only when they break. Only Hearsay nodes with Serf's
+     * layer use them. 0: the node opens none, but accepts those of others. 0 to {@value #MAX_GUARDS}. Default 3.
      */
     public ConfigBuilder guards(int value) {
         guards = range("guards", value, 0, MAX_GUARDS);
@@ -152,9 +152,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Whether what the driver measures about its own machine counts: a node that was away accuses nobody until it has
-     * read what waited for it, and one that runs late probes more slowly ({@link Load}). Off, only missing answers tell
-     * it, as in memberlist. Default true.
+     * Whether the node uses the driver's measurements of its own machine ({@link Load}). After a pause it then accuses
+     * nobody until it has read the waiting packets, and while it runs late it probes more slowly. If off, it infers its
+     * health from missing answers alone, as memberlist does. Default true.
      */
     public ConfigBuilder measuredHealth(boolean value) {
         measuredHealth = value;
@@ -163,7 +163,7 @@ public final class ConfigBuilder {
 
     /**
      * Whether the ping to a suspect carries the accusation (Lifeguard's buddy system; memberlist always does). It costs
-     * nothing; off, a suspect may hear of it too late to refute. Default true.
+     * nothing. Without it, a suspect may hear of it too late to refute. Default true.
      */
     public ConfigBuilder buddySystem(boolean value) {
         buddySystem = value;
@@ -191,9 +191,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How many others must accuse a suspect before its time is the shortest, {@link #suspicionMult}; fewer in a cluster that
-     * has fewer (Lifeguard's K; memberlist: suspicionMult - 2). Raising it takes more witnesses to be fast. 0: the shortest
-     * time at once, as in SWIM. Default 3.
+     * How many others must confirm a suspicion before its time shrinks to the shortest, that of {@link #suspicionMult}.
+     * A small cluster needs only as many as it has (Lifeguard's K; memberlist: suspicionMult - 2). Raising it means
+     * that fast detection needs more witnesses. 0: the shortest time at once, as in SWIM. Default 3.
      */
     public ConfigBuilder confirmations(int value) {
         confirmations = range("confirmations", value, 0, 64);
@@ -201,9 +201,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How many members, about, probe a suspect themselves as soon as they hear that somebody else suspects it (memberlist:
-     * none; each waits for its turn). Those who find it silent confirm within about a second; those who find it alive tell
-     * it, so that it refutes at once. Raising it costs a ping and a stream each. 0: nobody, nor are suspects reminded. Default 3.
+     * About how many members probe a suspect as soon as they hear of the suspicion (memberlist: none, each waits for
+     * the suspect's turn). Members that find it silent confirm within about a second. Members that find it alive tell
+     * it, so that it refutes at once. Each costs a ping and a stream. 0: nobody probes early, and suspects get no
+     * reminder. Default 3.
      */
     public ConfigBuilder secondOpinions(int value) {
         secondOpinions = range("secondOpinions", value, 0, 64);
@@ -211,9 +212,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How long a process may be gone: a suspect whose machine refuses connections at the start, the middle and the end of
-     * this time is given up if somebody else accuses it, too (memberlist waits as it does for a silent one). Below the
-     * time of a restart, restarts are seen as failures. 0: a refusal counts as silence. Default 300 ms (WAN 3 s).
+     * How long a process may be gone. A suspect is given up if its machine refuses connections at the start, the middle
+     * and the end of this time, and another member accuses it too (memberlist waits as long as for a silent member). A
+     * restart that takes longer is seen as a failure. 0: a refusal counts as silence. Default 300 ms (WAN 3 s).
      */
     public ConfigBuilder goneTimeout(Duration value) {
         goneTimeout = nanos("goneTimeout", value, 0);
@@ -230,9 +231,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How soon news is forwarded after it was heard, in rounds beside those of the {@linkplain #gossipInterval gossip
-     * interval} (memberlist has none). As much is sent in all; what arrives within that time goes together. Raising it
-     * spreads news later. 0: only at the interval. Default 1 ms (WAN 5 ms).
+     * How soon news is forwarded after it was heard, in rounds between those of the {@linkplain #gossipInterval gossip
+     * interval} (memberlist has none). The total number of sends stays the same, and news that arrives within the delay
+     * shares a packet. Raising it spreads news later. 0: only at the interval. Default 1 ms (WAN 5 ms).
      */
     public ConfigBuilder forwardDelay(Duration value) {
         forwardDelay = nanos("forwardDelay", value, 0);
@@ -268,10 +269,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Most bytes of a packet that we send, as UDP payload (memberlist {@code UDPBufferSize}). Larger than the
-     * network's MTU means fragments, and one lost fragment loses all, or that the packet vanishes. At the default or below, only a
-     * message that needs it makes a packet of more than 1,232 bytes, which arrives wherever IPv6 does; above, all are filled to the
-     * brim. 512 to 65,507. Default 1400.
+     * The longest packet that this node sends, as UDP payload (memberlist {@code UDPBufferSize}). A packet above the
+     * network's MTU is dropped, or is fragmented and lost with any one fragment. At the default or below, packets are
+     * filled to at most 1,232 bytes, which every IPv6 path carries, and only a message that needs more makes a longer
+     * one. Above the default, all packets are filled to this size. 512 to 65,507. Default 1400.
      */
     public ConfigBuilder packetBytes(int value) {
         packetBytes = range("packetBytes", value, 512, 65_507);
@@ -279,9 +280,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * How often one random member is asked for what is different, or for all if it is not ours; then, above 32 members, stretched by
-     * ceil(log2 n - 5) + 1 (memberlist {@code PushPullInterval}). 0: only on join. Default 30 s (WAN 60 s, local
-     * 15 s).
+     * How often the member list is compared with a random member's (memberlist {@code PushPullInterval}). Hearsay
+     * members exchange only the differences. With any other member the whole list is exchanged, and above 32 members
+     * the interval is then multiplied by ceil(log2 n - 5) + 1. 0: only on join. Default 30 s (WAN 60 s, local 15 s).
      */
     public ConfigBuilder pushPullInterval(Duration value) {
         pushPullInterval = nanos("pushPullInterval", value, 0);
@@ -328,10 +329,10 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The penalty, in thousandths of a flap, at which a member is damped: treated as failed until it has held still
-     * (RFC 2439, cutoff threshold). A return from the dead that is no restart costs 1000, the refutation of a suspicion
-     * that several shared 250. Lowering it sends a member that flaps away sooner. 0: nobody is damped, and accusers keep
-     * their voice. 0 to 1,000,000. Default 2000.
+     * The penalty, in thousandths of a flap, at which a member is damped: treated as failed until it is stable (RFC
+     * 2439, cutoff threshold). Coming back from failure without a restart costs 1000, and refuting a suspicion that
+     * several members shared costs 250. Lowering it damps a flapping member sooner. 0: nobody is damped, and no accuser
+     * loses its credibility. 0 to 1,000,000. Default 2000.
      */
     public ConfigBuilder flapThreshold(int value) {
         flapThreshold = range("flapThreshold", value, 0, 1_000_000);
@@ -339,9 +340,9 @@ public final class ConfigBuilder {
     }
 
     /**
-     * The penalty, in thousandths of a flap, at which a damped member is shown again (RFC 2439, reuse threshold). Lowering
-     * it asks for longer stillness: the time is flapHalfLife × log2(penalty / flapReuse). Below {@link #flapThreshold}. 1
-     * to 1,000,000. Default 750.
+     * The penalty, in thousandths of a flap, at which a damped member is shown again (RFC 2439, reuse threshold).
+     * Lowering it makes the member wait longer: the time is flapHalfLife × log2(penalty / flapReuse). Below
+     * {@link #flapThreshold}. 1 to 1,000,000. Default 750.
      */
     public ConfigBuilder flapReuse(int value) {
         flapReuse = range("flapReuse", value, 1, 1_000_000);
@@ -349,8 +350,8 @@ public final class ConfigBuilder {
     }
 
     /**
-     * In so much time half of a penalty is forgotten (RFC 2439, decay half life). Raising it connects flaps that lie
-     * further apart, and keeps away longer who flapped. Above zero. Default 2 min.
+     * The time in which a penalty halves (RFC 2439, decay half life). Raising it adds up flaps that lie further apart,
+     * and keeps a flapping member out for longer. Above zero. Default 2 min.
      */
     public ConfigBuilder flapHalfLife(Duration value) {
         flapHalfLife = nanos("flapHalfLife", value, 1);
@@ -373,15 +374,20 @@ public final class ConfigBuilder {
     }
 
     /**
-     * Most members that are remembered, dead ones included. A further one takes the place of a member that is gone; if all
-     * live, it is counted and ignored. It bounds memory against a flood of invented names. At least 2. Default 1,048,576.
+     * Most members that are remembered, dead ones included. A further one replaces a member that is gone. If all are
+     * live, it is counted and ignored. It bounds memory against a flood of invented names. At least 2. Default
+     * 1,048,576.
      */
     public ConfigBuilder maxMembers(int value) {
         maxMembers = range("maxMembers", value, 2, 1 << 24);
         return this;
     }
 
-    /** The configuration. @throws IllegalArgumentException if values contradict each other, naming them and the rule */
+    /**
+     * Returns the configuration.
+     *
+     * @throws IllegalArgumentException if values contradict each other, naming them and the rule
+     */
     public Config build() {
         if (probeTimeout >= protocolPeriod) {
             throw new IllegalArgumentException("probeTimeout " + Duration.ofNanos(probeTimeout)
@@ -390,7 +396,7 @@ public final class ConfigBuilder {
         }
         if (flapThreshold != 0 && flapReuse >= flapThreshold) {
             throw new IllegalArgumentException("flapReuse " + flapReuse + " must be below flapThreshold "
-                    + flapThreshold + ": a member is damped at the one and shown again at the other");
+                    + flapThreshold + ": a member is damped at flapThreshold and shown again at flapReuse");
         }
         return new Config(new ConfigBuilder(this));
     }

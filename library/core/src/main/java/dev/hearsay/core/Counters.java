@@ -12,21 +12,24 @@ public final class Counters {
     public enum Counter {
         /** Protocol periods in which a member was probed. */
         PROBES,
-        /** Members probed out of turn, because somebody doubted that they live. */
+        /** Members probed out of turn, because there was reason to doubt that they are alive. */
         VERIFICATIONS,
-        /** Members not probed out of turn, because too many were already. */
+        /** Probes out of turn that were dropped, because too many were in flight. */
         VERIFICATIONS_DROPPED,
         /** Probes without any answer: each raised a suspicion, or confirmed one. */
         PROBES_FAILED,
-        /** Probes that were answered, on whatever way. */
+        /** Probes that were answered: directly, through a helper or over a stream. */
         PROBES_ANSWERED,
         /** Probes whose ping did not leave this machine: others were asked at once. */
         PINGS_UNSENT,
-        /** How often this node was away: late by half a probe timeout or more. */
+        /** Pauses of this node: it ran late by half a probe timeout or more. */
         LOCAL_PAUSES,
-        /** Silence that was not held against a member, because this node was away itself. */
+        /** Accusations that were withheld because this node had paused itself. */
         ACCUSATIONS_WITHHELD,
-        /** Pings of other members that came in packets: about one each protocol period. None: others do not reach this node. */
+        /**
+         * Pings of other members that came in packets: about one each protocol period. If none come, others do not
+         * reach this node.
+         */
         PINGS_RECEIVED,
         /** Pings that came over streams: a packet to this node, or its answer, got lost. */
         STREAM_PINGS_RECEIVED,
@@ -38,7 +41,7 @@ public final class Counters {
         PINGS_MISDIRECTED,
         /** Requests to ping on somebody's behalf that were dropped because too many were in flight. */
         RELAYS_DROPPED,
-        /** Requests to ping somebody who is no member, at another address than that member's, or the requester. */
+        /** Requests to ping that were refused: the target is no member, has another address, or is the requester. */
         RELAYS_REFUSED,
         /** Answers not sent because they would have been longer than the unauthenticated packet they answer. */
         ANSWERS_WITHHELD,
@@ -46,7 +49,7 @@ public final class Counters {
         ANSWERS_REFUSED,
         /** Suspicions of this node that it refuted. */
         REFUTATIONS,
-        /** Accusations that did not count: by members that are gone themselves, or that have mostly been wrong. */
+        /** Accusations that were ignored, because the accuser is gone itself or has mostly been wrong. */
         ACCUSATIONS_IGNORED,
         /** Members that were damped: treated as failed because they kept failing and coming back. */
         MEMBERS_DAMPED,
@@ -70,7 +73,7 @@ public final class Counters {
         UPDATES_DROPPED,
         /** Guard streams, opened here or by others, that broke: each was a reason to probe the member at once. */
         GUARDS_BROKEN,
-        /** Guard streams of this node that did not come about. */
+        /** Guard streams that this node failed to open. */
         GUARDS_FAILED,
         /** Guard streams that broke and led to no probe, because too many had broken in the same protocol period. */
         GUARD_LOOKS_DROPPED,
@@ -78,7 +81,7 @@ public final class Counters {
         WARDS_REFUSED,
         /** Push/pull exchanges that this node completed, either role. */
         PUSH_PULLS,
-        /** Of these, the ones in which both sides turned out to believe the same, so that no member was sent. */
+        /** Push/pull exchanges that found no difference, so that no member record was sent. */
         PUSH_PULLS_EQUAL,
         /** Push/pull exchanges that this node began and that failed. */
         PUSH_PULLS_FAILED,
@@ -96,7 +99,7 @@ public final class Counters {
         USER_EVENTS,
         /** User events that came again: gossip repeats. */
         USER_EVENTS_REPEATED,
-        /** User events that were older than what is remembered: nobody can say whether they are new. */
+        /** User events that were too old to tell whether they are new. */
         USER_EVENTS_STALE,
         /** Queries heard for the first time, this node's own included. */
         QUERIES,
@@ -104,57 +107,65 @@ public final class Counters {
         QUERIES_REPEATED,
         /** Queries that were older than what is remembered, or too many at the same Lamport time. */
         QUERIES_STALE,
-        /** Queries that were not answered because the address to answer to is no member's, or because too many waited. */
+        /**
+         * Queries that were not answered because the reply address belongs to no member, or because too many waited.
+         */
         QUERIES_REFUSED,
         /** Answers and acks to queries of this node that came too late, twice, or were never asked for. */
         QUERY_ANSWERS_STALE,
         /** Answers that were passed on to others. */
         QUERY_ANSWERS_RELAYED,
-        /** Answers that were not passed on, because they were to go to somebody who is no member, or longer than the unauthenticated packet. */
+        /**
+         * Answers that were not relayed: the recipient is no member, or they were longer than the unauthenticated
+         * packet.
+         */
         QUERY_RELAYS_REFUSED,
         /** Heartbeats of members: counters that were newer than the one known. */
         HEARTBEATS,
-        /** Counters of processes that this node does not know, yet or any more, or does not judge by heartbeats. */
+        /** Heartbeat counters of processes that this node does not know or does not judge by heartbeats. */
         HEARTBEATS_UNKNOWN,
-        /** Members suspected because their heartbeats stayed away. */
+        /** Members suspected because their heartbeats stopped. */
         HEARTBEATS_MISSED,
         /** Network coordinates that cannot be true, or came with an impossible round trip. */
         COORDINATES_REJECTED,
         /** Entries of shared state that this node's application has written. */
         STATE_WRITES,
-        /** Of these, the ones refused because too many bytes waited to be pushed. */
+        /** Writes that were refused because too many bytes waited to be pushed. */
         STATE_OVERRUNS,
         /** Entries that came with their content, in packets and streams. Per entry and member the optimum is 1. */
         STATE_COPIES,
-        /** Of these, the ones that were new here. */
+        /** Received entries that were new here. */
         STATE_TAKEN,
-        /** Entries that were announced here and asked for. */
+        /** Entries that this node has requested. */
         STATE_WANTED,
-        /** Entries that were dropped from the queue of what is told of, because it was full. */
+        /** Entries that this node stopped spreading because its queue was full. */
         STATE_HOT_DROPPED,
         /** Comparisons of the shared state with another member that this node has begun. */
         STATE_EXCHANGES,
-        /** Of these, the ones in which both had the same. */
+        /** Comparisons that found no difference. */
         STATE_EXCHANGES_EQUAL,
-        /** Of these, the ones that ended without an answer, or with one that made no sense. */
+        /** Comparisons that ended without a valid answer. */
         STATE_EXCHANGES_FAILED,
         /** Bytes of packets and streams about shared state that this node has sent, without the layers around streams. */
         STATE_BYTES_SENT,
         /** Packets and answers that were not sent because the byte budget, this node's or the member's, was used up. */
         STATE_WITHHELD,
-        /** Packets and requests about shared state of somebody who is no member, or from a node that takes no part. */
+        /** Messages about shared state that were refused: the sender is no member, or one side takes no part. */
         STATE_STRANGERS,
-        /** Entries that cannot be right: neither merged nor passed on. */
+        /** Entries that failed a check, and were neither merged nor passed on. */
         STATE_QUARANTINED,
         /** Deletions that were refused because an older member had only inferred them from the age of an entry. */
         STATE_FORGOTTEN,
-        /** Members compared with whose clock is further apart from this node's than clocks may be: neither forgets deletions then. */
+        /**
+         * Comparisons with a member whose clock differs by more than the allowed skew. Neither adopts the other's
+         * horizon then.
+         */
         STATE_CLOCKS_APART,
         /** Entries of others that were not taken because the table is full. */
         STATE_REFUSED_FULL
     }
 
-    /** The values as they are now. */
+    /** Returns the values as they are now. */
     public Counters copy() {
         Counters copy = new Counters();
         System.arraycopy(values, 0, copy.values, 0, values.length);
@@ -166,12 +177,12 @@ public final class Counters {
         values[counter.ordinal()]++;
     }
 
-    /** Adds some. */
+    /** Adds an amount. */
     public void add(Counter counter, int amount) {
         values[counter.ordinal()] += amount;
     }
 
-    /** The value since the node started. */
+    /** Returns the value since the node started. */
     public long get(Counter counter) {
         return values[counter.ordinal()];
     }

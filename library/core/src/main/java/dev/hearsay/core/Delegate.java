@@ -5,11 +5,11 @@ import dev.hearsay.core.state.StateConfig;
 import java.util.List;
 
 /**
- * The layer above the node, as far as the node must ask it: memberlist's delegate. What the node merely tells it are
- * {@link Event}s. Called during a turn: it must be quick, and must not call the node.
+ * The questions that the node asks the layer above it (memberlist's delegate). Notifications go out as {@link Event}s
+ * instead. The methods are called during a turn, so they must be quick and must not call the node.
  */
 public interface Delegate {
-    /** Serf is above, with its defaults, and every query means everybody. */
+    /** Serf with its defaults. Only queries without filters match. */
     Delegate SERF = new Delegate() {
         @Override
         public boolean serf() {
@@ -23,32 +23,32 @@ public interface Delegate {
     };
 
     /**
-     * Whether the layer above is Serf; never changes. If not, this node belongs to a pool of programs on bare memberlist:
-     * it sends no intents, and user messages and the state in push/pulls are the application's.
+     * Returns whether the layer above is Serf, which never changes. If not, this node belongs to a pool of programs on
+     * bare memberlist: it sends no intents, and user messages and the state in push/pulls are the application's.
      */
     boolean serf();
 
     /**
-     * What this node adds to a push/pull (memberlist {@code LocalState}); not asked if Serf is above.
+     * Returns the application's state for a push/pull (memberlist {@code LocalState}). Not called if Serf is above.
      *
      * @param join whether the exchange is part of a join
      */
     Bytes localState(boolean join);
 
-    /** Limits of Serf's layer; not asked without Serf. */
+    /** Returns the limits of Serf's layer. Not called without Serf. */
     default SerfConfig serfConfig() {
         return SerfConfig.DEFAULTS;
     }
 
-    /** How shared state behaves, if this node takes part in it; not asked without Serf. */
+    /** Returns the settings of shared state. Not called without Serf. */
     default StateConfig stateConfig() {
         return StateConfig.OFF;
     }
 
     /**
-     * Whether a query with these filters means that member.
+     * Returns whether a query with these filters is meant for that member.
      *
-     * @param filters in Serf's encoding; one that cannot be understood means nobody
+     * @param filters in Serf's encoding; a malformed one matches nobody
      */
     default boolean matches(List<Bytes> filters, Member member) {
         return filters.isEmpty();

@@ -9,13 +9,15 @@ import dev.hearsay.core.membership.NodeContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Leaving, in two steps: first Serf's leave intent, then memberlist's farewell. Each step ends when its message has been
- * sent to the transmit limit, or when its time is over. In the wrong order, a Serf agent would show this node as failed.
+ * Takes this node out of the cluster in two steps: first Serf's leave intent, then memberlist's farewell. In the other
+ * order, a Serf agent would show this node as failed. Each step ends when its message has been sent to the transmit
+ * limit, or at a timeout.
  *
- * <p>A node that only restarts says so in one step, and is not gone for good.
+ * <p>A node that only restarts announces that in a single step.
  *
- * <p>A node whose address has changed does the same and then comes back at the new one, because memberlist accepts another
- * address only of a member that has left ({@code aliveNode}; of a live one it is a conflict). For itself it never leaves.
+ * <p>A node whose address has changed takes both steps, and then comes back at the new address. memberlist accepts a
+ * new address only from a member that has left ({@code aliveNode}), and otherwise sees a conflict. In its own table the
+ * node never leaves.
  */
 final class Departure {
     private enum Step {
@@ -34,13 +36,13 @@ final class Departure {
 
     private Step step = Step.STAYING;
 
-    /** Counts the steps begun, so that a timer of an earlier one is known. */
+    /** Counts the steps begun, to recognize the timer of an earlier one. */
     private int begun;
 
-    /** So many rounds of gossip the farewell has taken, less those that were waited after it. */
+    /** The rounds of gossip that the farewell has taken, less the rounds waited since. */
     private int echoes;
 
-    /** Where this node comes back; null if it leaves for good, or stays. */
+    /** The new address at which this node comes back; null unless it is moving. */
     private @Nullable Address destination;
 
     Departure(
@@ -71,7 +73,7 @@ final class Departure {
         enter(Step.ANNOUNCING, now, out);
     }
 
-    /** Announces new metadata. Those that say that this node stops and will be back are told as a farewell is. */
+    /** Announces new metadata. Metadata that announces a restart is sent like a farewell. */
     void updateMeta(Bytes meta, long now, Outbox out) {
         if (!membership.restarts().announced(meta)) {
             membership.updateMeta(meta, out);
@@ -89,7 +91,7 @@ final class Departure {
         }
     }
 
-    /** This node has another address from now on, and tells the others. No effect on one that leaves. */
+    /** Moves this node to a new address, and tells the others. No effect on a node that is leaving. */
     void move(Address to, long now, Outbox out) {
         if (destination != null) {
             destination = to;
@@ -117,7 +119,10 @@ final class Departure {
         intents.announceJoin(name());
     }
 
-    /** After each round of gossip: has the message of this step been sent often enough? */
+    /**
+     * Goes on to the next step if the message of this one has been sent often enough. Called after each round of
+     * gossip.
+     */
     void onGossiped(long now, Outbox out) {
         if (step == Step.ANNOUNCING && (alone() || !dissemination.spreading(true, name()))) {
             sayGoodbye(now, out);
@@ -132,12 +137,15 @@ final class Departure {
         }
     }
 
-    /** Others pass it on for as long again as it was sent here: an arrival that overtakes it is a conflict for memberlist. */
+    /**
+     * Returns whether the farewell has had time to spread. A moving node waits as many rounds again as it sent it,
+     * because memberlist sees a conflict if the arrival overtakes the farewell.
+     */
     private boolean heard() {
         return destination == null || node.table().live() <= 2 || --echoes < 0;
     }
 
-    /** The time of a step is over: go on without waiting for its message. */
+    /** Ends a step that has timed out, without waiting for its message. */
     void onTimeout(Timer.LeaveTimeout timer, long now, Outbox out) {
         if (timer.step() != begun) {
             return;

@@ -31,9 +31,9 @@ public sealed interface Event {
     record MemberFailed(Member member, String accuser) implements MemberEvent {}
 
     /**
-     * The member lives, but has failed and come back so often that this node treats it as failed until it has held still
-     * for a while. If it was not taken for failed before, {@link MemberFailed} has come first; {@link MemberJoined} ends it.
-     * Until then, this event also tells when the member stops or resumes answering, or changes its metadata.
+     * The member is alive, but has failed and come back so often that this node treats it as failed until it is stable.
+     * {@link MemberFailed} comes first, unless the member already counted as failed, and {@link MemberJoined} ends the
+     * damping. Until then, this event also tells when the member stops or resumes answering, or changes its metadata.
      */
     record MemberDamped(Member member) implements MemberEvent {}
 
@@ -43,42 +43,49 @@ public sealed interface Event {
     /** The member left on purpose. */
     record MemberLeft(Member member) implements MemberEvent {}
 
-    /** The member was gone for long enough, or was pruned: forgotten. */
+    /** The member was forgotten, because it was gone for long enough or was pruned. */
     record MemberReaped(Member member) implements MemberEvent {}
 
     /** Somebody else claims the member's name from another address; {@code member} keeps it. */
     record NameConflict(Member member, Address claimant) implements MemberEvent {}
 
-    /** Most members say that this node's name belongs to a process at that address. Said by a driver, which has asked them. */
+    /**
+     * Most members say that this node's name belongs to a process at that address. The driver asks them, and emits
+     * this.
+     */
     record NameLost(Member member, Address holder) implements MemberEvent {}
 
-    /** The join with that number reached its seed and merged what the seed knew: {@code members} live ones, both included. */
+    /**
+     * The join with that number has reached its seed and merged its list. {@code members} are live, this node and the
+     * seed included.
+     */
     record SeedJoined(long join, int members) implements Event {}
 
     /** The join with that number failed. */
     record SeedFailed(long join, StreamFailure failure, String detail) implements Event {}
 
-    /** Somebody, perhaps this node, told everybody something. Each is told once. */
+    /** A user event from any member, including this node. Each is delivered once. */
     record UserEvent(long time, String name, Bytes payload, boolean coalesce) implements Event {}
 
     /**
-     * Somebody, perhaps this node, asks this node something. It may {@link Node#answer} for so many nanoseconds. Queries whose
-     * name begins with {@value dev.hearsay.core.query.Replies#INTERNAL} are Serf's own.
+     * A query from any member, including this node. The application has {@code nanos} to {@link Node#answer} it.
+     * Queries whose name begins with {@value dev.hearsay.core.query.Replies#INTERNAL} are Serf's own.
      *
      * @param source the asker's name; empty if it did not say
      */
     record QueryAsked(long time, int id, String name, Bytes payload, String source, long nanos) implements Event {}
 
-    /** The query of this node with that number has arrived at that member. */
+    /** That member has acknowledged this node's query with that number. */
     record QueryAcked(long number, String from) implements Event {}
 
-    /** That member answers the query of this node with that number. */
+    /** That member has answered this node's query with that number. */
     record QueryAnswered(long number, String from, Bytes payload) implements Event {}
 
     /**
-     * The query of this node with that number is over.
+     * This node's query with that number is over.
      *
-     * @param silent live members that were meant and have not answered (or acked, where nothing else can come), by name
+     * @param silent the live members that match its filters and have not answered, sorted by name. For a query that
+     *     expects only acks, an ack counts as the answer
      */
     record QueryEnded(long number, List<String> silent) implements Event {}
 
@@ -95,8 +102,8 @@ public sealed interface Event {
     record UserMessageFailed(long number, StreamFailure failure, String detail) implements Event {}
 
     /**
-     * This node has not merged with another cluster that somebody tried to join it to, or that a member now belongs to.
-     * Whoever did try learns the same from the other side's versions.
+     * This node has refused to merge with an incompatible cluster, at a join or because a known member now belongs to
+     * it. The other side learns the same from this node's versions.
      *
      * @param node a member there
      * @param address where that member listens
@@ -105,48 +112,49 @@ public sealed interface Event {
     record MergeRefused(String node, Address address, String reason) implements Event {}
 
     /**
-     * This node was away: it did not run for so long that it cannot judge who was silent meanwhile.
+     * This node has paused for so long that it cannot judge who was silent meanwhile.
      *
-     * @param nanos for how long, at least
+     * @param nanos the least that the pause has lasted
      * @param collectionNanos how much of that was garbage collection, as far as the driver knows
      */
     record LocalPause(long nanos, long collectionNanos) implements Event {}
 
-    /** Others do not reach this node as it announces, or do so again: {@code self} has the address. */
+    /** Others have stopped or resumed reaching this node at the address that {@code self} announces. */
     record ReachChanged(Member self, Reach reach) implements Event {}
 
     /**
      * The shared state has changed here: this node has written, or heard of it.
      *
      * @param before what was there; null if nothing
-     * @param after what is there now; null if it was dropped, because it has been over for long
-     * @param slot a small number that this entry's id, and no other, has from its arrival until it is dropped
+     * @param after what is there now; null if it was dropped, usually long after its deletion or expiry
+     * @param slot a small number that belongs to this entry's id alone, from its arrival until it is dropped
      */
     record StateChanged(@Nullable Entry before, @Nullable Entry after, int slot) implements Event {}
 
-    /** This node is fetching more state than one chunk holds: so many entries of so many have come. */
+    /** This node is fetching more state than one chunk holds, and has received {@code entries} of {@code total}. */
     record StateProgress(int entries, int total, boolean complete) implements Event {}
 
-    /** This node is in step with another member; what it has written up to that stamp does not hang on it alone. */
+    /** This node is in sync with another member. Its own writes up to that stamp exist elsewhere, too. */
     record StateSynced(long stamp) implements Event {}
 
     /**
-     * This node's clock is further apart from those of most members than clocks may be, or agrees with them again. Who is ahead writes what
-     * they do not take; who is behind does not take what they write.
+     * This node's clock differs from most members' by more than the allowed skew, or agrees with them again. If it is
+     * ahead, they refuse its writes. If it is behind, it refuses theirs.
      *
-     * @param aheadMillis by how many milliseconds it is ahead, below 0 if it is behind, 0 if it is right again
+     * @param aheadMillis how far it is ahead; negative if it is behind, 0 if it is right again
      */
     record StateClockApart(long aheadMillis) implements Event {}
 
     /**
-     * This node's clock was ahead and has been set back. What it wrote meanwhile, and only it has, is written anew, with stamps that others take.
+     * This node's clock was ahead and has been set back. Its unreplicated writes from that time got new stamps, which
+     * others accept.
      *
      * @param entries how many
      * @param aheadMillis by how many milliseconds the last stamp was ahead
      */
     record StateStampsSet(int entries, long aheadMillis) implements Event {}
 
-    /** Somebody has sent an entry that cannot be right, or it was damaged here. */
+    /** An entry has failed a check, on arrival or because it was damaged here. */
     record StateQuarantined(Quarantine.Quarantined what) implements Event {}
 
     /** This node is about to drop an entry that no tombstone deletes and that has not expired. */
@@ -161,7 +169,7 @@ public sealed interface Event {
     /** Tombstones of that age were dropped for want of room here or at another member, before the promised time. */
     record StateTombstonesCut(long ageMillis) implements Event {}
 
-    /** So many fetches of shared state in a row have broken off, the last one from that member. */
+    /** Fetches of shared state have broken off {@code times} in a row, the last one from that member. */
     record StateFetchFailed(String member, StreamFailure failure, int times) implements Event {}
 
     /**

@@ -1,11 +1,14 @@
 package dev.hearsay.core;
 
-/** FNV-1a with 64 bits (Fowler, Noll, Vo; RFC 9923): the same on every machine, for what nodes compare with each other. */
+/**
+ * FNV-1a with 64 bits (Fowler, Noll, Vo; RFC 9923). It gives the same result on every machine, so nodes can compare
+ * hashes.
+ */
 public final class Fnv {
-    /** What every hash begins with. */
+    /** The initial value of a hash: FNV's offset basis. */
     public static final long START = 0xCBF29CE484222325L;
 
-    /** Computed at the start: in a browser, a constant of 64 bits would be put together again for each octet. */
+    /** Not a compile-time constant, because a browser would rebuild a 64-bit constant for each octet. */
     private static final long PRIME = Long.parseLong("100000001b3", 16);
 
     /** The powers of the prime. A zero only multiplies, so a run of zeros takes one step. */
@@ -20,12 +23,12 @@ public final class Fnv {
 
     private Fnv() {}
 
-    /** Goes on with the lowest eight bits of a number. */
+    /** Adds the lowest eight bits of a number to a hash. */
     public static long octet(long hash, int octet) {
         return (hash ^ (octet & 0xFF)) * PRIME;
     }
 
-    /** Goes on with the lowest 1 to 8 bytes of a number, the highest of them first. */
+    /** Adds the lowest 1 to 8 bytes of a number, big-endian. */
     public static long number(long hash, long number, int bytes) {
         if (number >>> Byte.SIZE == 0) {
             return octet(hash * POWERS[bytes - 1], (int) number);
@@ -37,7 +40,7 @@ public final class Fnv {
         return next;
     }
 
-    /** Goes on with the UTF-16 units of a text, and two zeros at its end. */
+    /** Adds the UTF-16 units of a text, and two zero bytes after it. */
     public static long text(long hash, String text) {
         long next = hash;
         for (int i = 0; i < text.length(); i++) {
@@ -46,7 +49,7 @@ public final class Fnv {
         return number(next, 0, Character.BYTES);
     }
 
-    /** Goes on with bytes, without their length. */
+    /** Adds bytes, without their length. */
     public static long bytes(long hash, Bytes bytes) {
         long next = hash;
         for (int i = 0; i < bytes.length(); i++) {

@@ -1,9 +1,10 @@
 package dev.hearsay.core;
 
 /**
- * Small records by hash, for what a node knows of each member that it has measured: some {@code int}s in one array, without an
- * object for each. A record stands in one of {@value #NEAR} places from its hash on. The table doubles up to
- * {@value #MAX_RECORDS} places; where it is full, a new record displaces another. Two members with equal hashes share a record.
+ * A cache of small records by hash, for what a node has measured about each member. A record is a few {@code int}s in
+ * one shared array, not an object. It lies within {@value #NEAR} places after its hash. The table doubles up to
+ * {@value #MAX_RECORDS} places, and where it is full, a new record displaces another. Two members with equal hashes
+ * share a record.
  */
 public final class HashCache {
     /** Most records at the same time; in larger clusters a member may be displaced before it is measured again. */
@@ -12,7 +13,7 @@ public final class HashCache {
     private static final int FIRST_PLACES = 16;
     private static final int NEAR = 8;
 
-    /** A place is a hash and then the values of the record, the first of which is 0 if there is none. */
+    /** The length of a place: a hash, then the record's values. The first value is 0 in a free place. */
     private final int width;
 
     private int[] places;
@@ -22,27 +23,27 @@ public final class HashCache {
 
     private int size;
 
-    /** An empty table of records with so many values each. */
+    /** Creates an empty table whose records have that many values. */
     public HashCache(int values) {
         width = 1 + values;
         places = new int[FIRST_PLACES * width];
     }
 
-    /** How many records there are. */
+    /** Returns how many records there are. */
     public int size() {
         return size;
     }
 
-    /** Where the record with that hash is, until the next {@link #add}; -1 if there is none. */
+    /** Returns the position of the record with that hash, valid until the next {@link #add}; -1 if there is none. */
     public int find(int hash) {
         int at = place(hash);
         return holds(at, hash) ? at : -1;
     }
 
     /**
-     * Makes room for a record that is not there; its values are 0. The first has to become another at once.
+     * Adds a record of zeros for a new hash. The caller must set its first value to something else at once.
      *
-     * @return where it is, until the next call
+     * @return its position, valid until the next call
      */
     public int add(int hash) {
         if (size * 2 >= count && count < MAX_RECORDS) {
@@ -55,7 +56,7 @@ public final class HashCache {
         return at;
     }
 
-    /** Forgets the record there, if there is one. */
+    /** Removes the record at that position, if there is one. */
     public void remove(int at) {
         size -= occupied(at) ? 1 : 0;
         for (int i = 1; i < width; i++) {
@@ -63,12 +64,12 @@ public final class HashCache {
         }
     }
 
-    /** A value of the record there, from 0. */
+    /** Returns a value of the record at that position, counted from 0. */
     public int get(int at, int value) {
         return places[at + 1 + value];
     }
 
-    /** Sets a value of the record there; the first must not be 0. */
+    /** Sets a value of the record at that position. The first value must not be 0. */
     public void set(int at, int value, int to) {
         places[at + 1 + value] = to;
     }
@@ -87,7 +88,7 @@ public final class HashCache {
         }
     }
 
-    /** Where the record is, or a free place for it, or else the place of another. */
+    /** Returns the position of the record, or else a free one, or else that of a record to displace. */
     private int place(int hash) {
         int free = -1;
         for (int i = 0; i < NEAR; i++) {

@@ -1,18 +1,18 @@
 package dev.hearsay.core;
 
 /**
- * Why a node trusts its own judgement as much as it does.
+ * Explains a node's local health score.
  *
- * @param reason what its local health score comes from at present
- * @param worstLagNanos the worst lag in the last minute: nanoseconds, 0 if none was measured
- * @param lastPauseNanos how long the node was away, the last time it was; 0 if it never was
+ * @param reason the present cause of the score
+ * @param worstLagNanos the worst lag in the last minute; 0 if none was measured
+ * @param lastPauseNanos the length of the node's last pause; 0 if it never paused
  * @param lastCollectionNanos how much of that was garbage collection
  */
 public record Health(Reason reason, long worstLagNanos, long lastPauseNanos, long lastCollectionNanos) {
 
-    /** Where a health score comes from. */
+    /** The cause of a health score. */
     public enum Reason {
-        /** It is 0. */
+        /** The score is 0. */
         HEALTHY,
         /** Probes failed, helpers stayed silent, or others accused this node: Lifeguard's inference. */
         PROBES,

@@ -1,14 +1,14 @@
 package dev.hearsay.core;
 
 /**
- * Who a node is.
+ * A node's name, address and starting values.
  *
  * @param name unique in the cluster, 1 to {@value #MAX_NAME_BYTES} bytes of UTF-8
- * @param address what it tells others to reach it at
+ * @param address the address that it announces
  * @param meta metadata for others, at most {@value #MAX_META_BYTES} bytes (memberlist {@code MetaMaxSize})
  * @param versions the protocol versions it announces
  * @param incarnation to start with, at least 1 and at most 2^31. A node that restarts should start higher than it ever
- *     was, or others ignore it until it has learned and outbid its former self; the seconds since some fixed date serve
+ *     was, or others ignore it until it has learned and outbid its former self. The seconds since a fixed date will do
  */
 public record Identity(String name, Address address, Bytes meta, Versions versions, long incarnation) {
     /** Longest name in bytes of UTF-8; the same bound holds for the names we accept. */
@@ -36,7 +36,7 @@ public record Identity(String name, Address address, Bytes meta, Versions versio
         }
     }
 
-    /** What gossip says of this node when it begins. */
+    /** Returns this node's first announcement. */
     public Message.Alive toAlive() {
         return new Message.Alive(name, incarnation, address, meta, versions);
     }

@@ -3,14 +3,20 @@ package dev.hearsay.core;
 import dev.hearsay.core.Counters.Counter;
 
 /**
- * A Lamport clock that cannot be used up. It runs ahead of everything heard (Lamport's rule), so one message with the
- * highest time there is would leave no later one for anybody. Hence it believes only so much at a time.
+ * A Lamport clock that cannot be exhausted. It runs ahead of every time that it hears, so a single message with the
+ * highest time would leave no later one for anybody. The clock therefore rejects times that are too far ahead.
  */
 public final class LamportClock {
-    /** How far ahead of it a time may be: more than a cluster counts in its life, and 2^30 lies away from the end. */
+    /**
+     * How far ahead a time may be. A cluster never counts this far, and it would take 2^30 such jumps to reach
+     * {@link #MAX_TIME}.
+     */
     public static final long MAX_AHEAD = 1L << 32;
 
-    /** The highest time that is believed: also the first one heard, when there is nothing to compare it with. */
+    /**
+     * The highest time that is accepted. It is the only limit for the first time heard, which has nothing to be
+     * compared with.
+     */
     public static final long MAX_TIME = 1L << 62;
 
     private final Counters counters;
@@ -18,17 +24,17 @@ public final class LamportClock {
     private boolean met;
     private long newsFrom;
 
-    /** A clock that starts at 1 and counts the times it does not believe. */
+    /** Creates a clock that starts at 1 and counts the times that it rejects. */
     public LamportClock(Counters counters) {
         this.counters = counters;
     }
 
-    /** The time of the next message. */
+    /** Returns the time of the next message. */
     public long time() {
         return time;
     }
 
-    /** The time for a message of our own; the clock goes on. */
+    /** Returns the time for a message of this node, and advances the clock. */
     public long tick() {
         return time++;
     }
@@ -39,22 +45,22 @@ public final class LamportClock {
         ignoreBefore(reached + 1);
     }
 
-    /** Messages before that time are no news to the application. */
+    /** Marks messages before that time as old, so that the application does not get them. */
     public void ignoreBefore(long first) {
         newsFrom = Math.max(newsFrom, first);
     }
 
-    /** The earliest time of a message that can be news to the application. */
+    /** Returns the earliest time of a message that can be news to the application. */
     public long newsFrom() {
         return newsFrom;
     }
 
-    /** Hears another node's clock. It has already ticked for its next message, hence one less. */
+    /** Witnesses another node's clock, which shows the time of its next message and so is one ahead. */
     public void witnessClock(long remote) {
         witness(remote - 1);
     }
 
-    /** Hears a time. False if it is too far ahead to be true: that is counted, and the clock stays as it is. */
+    /** Witnesses a time. If it is too far ahead, counts that, leaves the clock alone and returns false. */
     public boolean witness(long heard) {
         if (heard > MAX_TIME || (met && heard - time > MAX_AHEAD)) {
             counters.count(Counter.TIMES_REJECTED);

@@ -6,8 +6,9 @@ import dev.hearsay.core.Counters.Counter;
  * How much this node trusts its own judgement (Lifeguard's local health multiplier, section IV-A; memberlist's
  * {@code awareness}). A score of 0 is healthy. A node in bad health waits longer before it accuses others.
  *
- * <p>Lifeguard infers the score: each failed probe, missing nack or refuted accusation adds to it, each answered probe takes one
- * off. Besides, the driver measures its machine, and two things follow from a measure:
+ * <p>Lifeguard infers the score: each failed probe, missing nack or refuted accusation adds to it, each answered probe
+ * takes one off. The driver also measures its machine. A measurement sets a floor under the score, and may show that
+ * the node was away:
  *
  * <pre>
  *   lag, as a share of the probe timeout     unsent bytes          score at least
@@ -17,24 +18,23 @@ import dev.hearsay.core.Counters.Counter;
  *   1 and more       away                    1 MiB and more        3
  * </pre>
  *
- * What is measured counts for one less each protocol period. A node that was <em>away</em> accuses nobody because of silence for one
- * protocol period from then on: the answers may be among the packets that it has not read yet, and the probes in flight and
- * the suspicions now due say nothing. It knows before its first wrong probe, because the driver reports the lag before the
- * timer that would conclude one, and because such a timer shows by itself how late it is. A node that is away again and
- * again goes on accusing when it has been awake for {@value #MOST_QUIET_PERIODS} periods in between: if everybody is as slow
- * as that, somebody has to judge.
+ * <p>The floor falls by one each protocol period. After it was <em>away</em>, a node accuses nobody of silence for one
+ * period, because the answers may be among the packets that it has not read yet. It learns of the pause before it
+ * concludes a probe: the driver reports the lag first, and the probe's timer shows how late it is. A node that pauses
+ * again and again resumes accusing once it has been awake for {@value #MAX_QUIET_PERIODS} periods in all. If every
+ * member is that slow, some still have to judge.
  */
 public final class LocalHealth {
-    /** A lag of the probe timeout over this raises the score to 1. */
+    /** A lag of the probe timeout divided by this raises the score to 1. A guess. */
     private static final int NOTICEABLE = 4;
 
-    /** A lag of the probe timeout over this makes half a round trip doubtful: the node was away. */
+    /** A lag of the probe timeout divided by this means that the node was away. A guess. */
     private static final int AWAY = 2;
 
-    /** After so many periods awake, and none without a pause, silence counts again. */
-    static final int MOST_QUIET_PERIODS = 10;
+    /** Silence counts again after this many periods awake, even if pauses keep interrupting them. A guess. */
+    static final int MAX_QUIET_PERIODS = 10;
 
-    /** Unsent bytes that raise the score to 1: what about 180 full packets hold. */
+    /** Unsent bytes that raise the score to 1: about 180 full packets. A guess. */
     private static final long NOTICEABLE_BYTES = 256 << 10;
 
     /** The worst lag is kept for this many slots of {@link #SLOT_NANOS} each: a minute. */
@@ -47,10 +47,10 @@ public final class LocalHealth {
     private final long[] worst = new long[SLOTS];
     private long slot = Long.MIN_VALUE;
 
-    /** What follows from missing answers. */
+    /** The score that Lifeguard infers from missing answers. */
     private int inferred;
 
-    /** The least that follows from the measures. */
+    /** The least score that the measurements allow. */
     private int floor;
 
     private long floorSince;
@@ -58,19 +58,21 @@ public final class LocalHealth {
 
     private long awakeSince;
 
-    /** How long this node was awake, all together, between pauses that followed each other within a period. */
+    /** The total time awake between pauses that followed each other within a period. */
     private long awakeBetween;
 
     private long lastPause;
     private long lastCollection;
 
-    /** A healthy node. */
     public LocalHealth(Config config, Counters counters) {
         this.config = config;
         this.counters = counters;
     }
 
-    /** 0 (healthy) to {@link Config#healthMax()} - 1; of the measures as of the last {@link #advance}. */
+    /**
+     * Returns the score, from 0 (healthy) to {@link Config#healthMax()} - 1. The floor is that of the last
+     * {@link #advance}.
+     */
     public int score() {
         return Math.max(inferred, floor);
     }
@@ -80,7 +82,7 @@ public final class LocalHealth {
         inferred = Math.max(0, Math.min(config.healthMax() - 1, inferred + evidence));
     }
 
-    /** What a lag says, where a probe may take that long; see the table above. */
+    /** Returns the floor for a lag; see the table above. */
     static int floorOfLag(long lagNanos, long probeTimeoutNanos) {
         if (lagNanos < probeTimeoutNanos / NOTICEABLE) {
             return 0;
@@ -91,7 +93,7 @@ public final class LocalHealth {
         return lagNanos < probeTimeoutNanos ? 2 : 3;
     }
 
-    /** What bytes say that the kernel does not take; see the table above. */
+    /** Returns the floor for bytes that the kernel does not take; see the table above. */
     static int floorOfUnsent(long bytes) {
         if (bytes < NOTICEABLE_BYTES) {
             return 0;
@@ -99,7 +101,7 @@ public final class LocalHealth {
         return bytes < 2 * NOTICEABLE_BYTES ? 1 : bytes < 4 * NOTICEABLE_BYTES ? 2 : 3;
     }
 
-    /** Takes a measure of the driver's; says so if it shows that this node was away. */
+    /** Takes a measurement from the driver, and emits an event if it shows that this node was away. */
     public void report(Load load, long now, Outbox out) {
         if (!config.measuredHealth()) {
             return;
@@ -128,7 +130,7 @@ public final class LocalHealth {
         }
     }
 
-    /** Several timers may show the same pause: each that was due before it was noticed. */
+    /** Records a pause once, although every timer that was due during it shows it again. */
     private void pause(Load load, long now, Outbox out) {
         long between = now - load.lagNanos() - awakeSince;
         boolean known = lastPause > 0 && between < 0;
@@ -145,8 +147,8 @@ public final class LocalHealth {
     }
 
     /**
-     * Whether silence says nothing at this moment, because this node was away until a short while ago: as measured, or as
-     * the timer shows that leads to the question.
+     * Returns whether this node was away so recently that silence proves nothing. The lateness of the calling timer
+     * counts as a measurement.
      *
      * @param due when that timer was due
      */
@@ -157,10 +159,10 @@ public final class LocalHealth {
         }
         long awake = now - awakeSince;
         long period = config.protocolPeriodNanos();
-        return lastPause > 0 && awake < period && awakeBetween + awake < MOST_QUIET_PERIODS * period;
+        return lastPause > 0 && awake < period && awakeBetween + awake < MAX_QUIET_PERIODS * period;
     }
 
-    /** What the measures say fades with time. */
+    /** Lowers the floor by one for each period that has passed. */
     public void advance(long now) {
         long periods = (now - floorSince) / config.protocolPeriodNanos();
         if (floor > 0 && periods > 0) {
@@ -170,7 +172,7 @@ public final class LocalHealth {
         roll(now);
     }
 
-    /** Where the score comes from, for people. */
+    /** Returns the cause of the score, for people. */
     public Health explain() {
         long worstLag = 0;
         for (long each : worst) {

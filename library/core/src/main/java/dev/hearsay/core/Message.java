@@ -16,7 +16,7 @@ public sealed interface Message {
     /** Hands this message to the receiver's method for its kind. */
     void deliver(Address from, Receiver to, long now, Outbox out);
 
-    /** News about one member: what dissemination carries, and where newer replaces older. */
+    /** News about one member. Gossip carries it, and newer news replaces older. */
     sealed interface News extends Message {
         /** Name of the member the news is about. */
         String node();
@@ -26,8 +26,8 @@ public sealed interface Message {
     }
 
     /**
-     * What the layer above memberlist says, Serf or an application: memberlist's user messages. They travel in packets and,
-     * as {@link StreamMessage.StreamUser}, in streams; who sent them does not matter.
+     * A message of the layer above memberlist, which is Serf or an application (memberlist's user messages). It travels
+     * in a packet or, as a {@link StreamMessage.StreamUser}, over a stream. Its sender does not matter.
      */
     sealed interface Upper extends Message {}
 
@@ -35,7 +35,7 @@ public sealed interface Message {
      * "Are you there?" Answered by {@link Ack} with the same sequence number.
      *
      * @param sequence chosen by the sender, unique among its recent pings
-     * @param target name of the member that should answer; any other stays silent. Empty: whoever receives it
+     * @param target name of the member that should answer; any other stays silent. If empty, any receiver answers
      * @param source name of the sender; empty if it did not say
      * @param sourceAddress where to answer; null means where the packet came from
      */
@@ -110,7 +110,7 @@ public sealed interface Message {
         }
     }
 
-    /** The member is there, at this address, with this metadata: a join, an update or a refutation. */
+    /** The member is alive, at this address and with this metadata: a join, an update or a refutation. */
     record Alive(String node, long incarnation, Address address, Bytes meta, Versions versions) implements News {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
@@ -118,9 +118,9 @@ public sealed interface Message {
         }
     }
 
-    /** The member is gone. When it says so itself, it has left. */
+    /** The member is gone. If it is its own accuser, it has left. */
     record Dead(String node, long incarnation, String accuser) implements News {
-        /** Whether the member announced its own departure, instead of having been given up by somebody else. */
+        /** Returns whether the member announced its own departure, instead of having been given up by somebody else. */
         public boolean leaving() {
             return node.equals(accuser);
         }
@@ -131,7 +131,7 @@ public sealed interface Message {
         }
     }
 
-    /** Several messages in one packet, in order. Parts are at most 127 when we send. */
+    /** Several messages in one packet, in order. Hearsay sends at most 127 parts. */
     record Compound(List<Message> parts) implements Message {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
@@ -164,12 +164,12 @@ public sealed interface Message {
     }
 
     /**
-     * Serf: something happened that everybody shall hear, once.
+     * Serf: a user event, which every member gets once.
      *
      * @param time Lamport time of user events
-     * @param name what happened
-     * @param payload what there is to know about it
-     * @param coalesce whether of several with this name only the last matters
+     * @param name the event's name
+     * @param payload the event's data
+     * @param coalesce whether only the last of several events with this name matters
      */
     record UserEvent(long time, String name, Bytes payload, boolean coalesce) implements Upper {
         @Override
@@ -179,19 +179,19 @@ public sealed interface Message {
     }
 
     /**
-     * Serf: a question to the members. Whoever is meant by all filters answers with a {@link QueryAnswer}.
+     * Serf: a query. Each member that matches all filters answers with a {@link QueryAnswer}.
      *
      * @param time Lamport time of queries
-     * @param id of the query, with its time: chosen by the asker at random
+     * @param id chosen by the asker at random; with the time, it identifies the query
      * @param asker where answers go
      * @param source the asker's name; empty if it did not say
-     * @param filters who is meant, in Serf's encoding: everybody if there are none
-     * @param ack whether whoever is meant says at once that it has the query
-     * @param repeat whether whoever hears it spreads it
-     * @param relayFactor through how many others each answer goes a second time: 0 to 255
+     * @param filters in Serf's encoding; without any, all members match
+     * @param ack whether matching members acknowledge the query at once
+     * @param repeat whether receivers gossip it on
+     * @param relayFactor how many other members relay a copy of each answer: 0 to 255
      * @param timeoutNanos how long the asker waits
-     * @param name what is asked
-     * @param payload what there is to know about it
+     * @param name the query's name
+     * @param payload the query's data
      */
     record Query(
             long time,
@@ -212,7 +212,7 @@ public sealed interface Message {
         }
     }
 
-    /** Serf: the answer to the {@link Query} of that time and id; or, as an {@code ack}, that the query has arrived. */
+    /** Serf: the answer to the {@link Query} of that time and id, or with {@code ack} its acknowledgement. */
     record QueryAnswer(long time, int id, String from, boolean ack, Bytes payload) implements Upper {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
@@ -220,7 +220,7 @@ public sealed interface Message {
         }
     }
 
-    /** Serf: "pass this on to that member": an answer goes a second way, in case the first is broken. */
+    /** Serf: asks the receiver to pass an answer on to that member, in case the direct path is broken. */
     record Relay(Address to, String name, Upper message) implements Upper {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
@@ -229,8 +229,8 @@ public sealed interface Message {
     }
 
     /**
-     * Any other user message: without Serf the application's; with Serf of a kind this version does not know, counted and
-     * dropped.
+     * Any other user message. Without Serf it is the application's. With Serf it is of an unknown kind, and is counted
+     * and dropped.
      */
     record User(Bytes content) implements Upper {
         @Override
@@ -240,8 +240,8 @@ public sealed interface Message {
     }
 
     /**
-     * A message between Hearsay nodes that neither memberlist nor Serf has. It may be sent only to a member that announced
-     * to skip such frames, because Serf logs a warning for each; whoever does not know its version or kind skips it.
+     * A message that only Hearsay has. It may be sent only to members that announce support for such frames, because
+     * Serf logs a warning for each. A receiver skips versions and kinds that it does not know.
      *
      * @param version of the frame's form, 0 to 255
      * @param kind what it is, 0 to 255, in the numbering of that version
@@ -255,8 +255,8 @@ public sealed interface Message {
     }
 
     /**
-     * Hearsay: "so many heartbeats I know of". Only between members that announced to take part; it travels in an extension
-     * frame.
+     * Hearsay: the heartbeat counters that the sender knows. It travels in an extension frame, and only between members
+     * that announce heartbeats.
      *
      * @param beats the sender's own and those of others, each member at most once
      */
@@ -274,11 +274,13 @@ public sealed interface Message {
      * @param counter how many it has sent since its process began, modulo 2^32
      */
     record Beat(long member, int counter) {
-        /** What it takes on the wire. */
+        /** Its size on the wire. */
         public static final int BYTES = Long.BYTES + Integer.BYTES;
     }
 
-    /** About shared state, between members that take part: {@link dev.hearsay.core.membership.Peers.Ability#STATE}. */
+    /**
+     * A frame of shared state, between members that take part: {@link dev.hearsay.core.membership.Peers.Ability#STATE}.
+     */
     record State(StateFrame frame) implements Upper {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {

@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * else.
  */
 public final class Node {
-    /** The length of answers to a packet whose sender is authenticated. */
+    /** The limit on answers to an authenticated packet: none. */
     public static final int ANY_LENGTH = AnswerBudget.ANY_LENGTH;
 
     /** The numbers of streams that peers opened begin here; those of the node's own are below. */
@@ -79,7 +79,7 @@ public final class Node {
     private final Router router = new Router(this);
     private final StreamRouter streams;
 
-    /** Makes a node with Serf above it, which takes anybody for a member; see the other constructor. */
+    /** Creates a node with Serf's layer that admits any member; see the other constructor. */
     public Node(Identity self, Config config, MemberTable table, Sizes sizes, long seed) {
         this(self, config, table, sizes, seed, Peers.PLAIN, Admission.ANYBODY, Delegate.SERF);
     }
@@ -142,17 +142,17 @@ public final class Node {
         streams = new StreamRouter(this, router);
     }
 
-    /** Begins: this node is its own first member, and its timers start. */
+    /** Starts the timers, with this node as the only member. */
     public void start(long now, Outbox out) {
         start(List.of(), now, out);
     }
 
     /**
-     * Begins as a member that has been there for long: it knows those members, is known to them, and has nothing to tell.
-     * A node that was away, and remembers them, should {@link #join} after that, since they may have given it up.
+     * Starts as a long-standing member: the node knows these members, they know it, and it announces nothing. A node
+     * that was away and remembers them should {@link #join} afterwards, since they may have given it up.
      *
-     * @param known what to believe of other members; a claim about this node itself is ignored. Nobody: {@link #start(long,
-     *     Outbox)}
+     * @param known what to believe of other members; a claim about this node itself is ignored. An empty list is the
+     *     same as {@link #start(long, Outbox)}
      */
     public void start(List<Claim> known, long now, Outbox out) {
         membership.start(known, now, out);
@@ -167,7 +167,8 @@ public final class Node {
     }
 
     /**
-     * A packet has arrived.
+     * Handles a packet.
+     *
      * @param answerBytes how long all answers to it may be together: its own length, or {@link #ANY_LENGTH} if it was
      *     encrypted with a key of the cluster
      */
@@ -178,23 +179,27 @@ public final class Node {
     }
 
     /**
-     * A peer opened a stream. Answered with {@link Outbox#reply} during this call, or not at all. A request that
-     * {@linkplain StreamMessage#holds holds} its stream keeps it unless it is answered or {@linkplain Outbox#close closed}.
-     * @param stream chosen by the driver, above {@link #ACCEPTED_STREAMS}, unique among the streams that peers have open
+     * Handles a request on a stream that a peer opened. The node answers with {@link Outbox#reply} during this call, or
+     * not at all. A request that {@linkplain StreamMessage#holds holds} its stream keeps it unless it is answered or
+     * {@linkplain Outbox#close closed}.
+     *
+     * @param stream chosen by the driver, above {@link #ACCEPTED_STREAMS}, unique among the streams that peers have
+     *     open
      */
     public void onStreamRequest(long stream, StreamMessage request, long now, Outbox out) {
         request.deliver(stream, streams.requests, now, out);
         router.afterInput(now, out);
     }
 
-    /** The reply on a stream that this node opened. */
+    /** Handles the reply on a stream that this node opened. */
     public void onStreamReply(long stream, StreamMessage reply, long now, Outbox out) {
         reply.deliver(stream, streams.replies, now, out);
         router.afterInput(now, out);
     }
 
     /**
-     * A stream that this node opened ended without a reply.
+     * Handles a stream that this node opened and that ended without a reply.
+     *
      * @param detail for a person; may be empty
      */
     public void onStreamFailed(long stream, StreamFailure failure, String detail, long now, Outbox out) {
@@ -202,35 +207,40 @@ public final class Node {
         router.afterInput(now, out);
     }
 
-    /** A request that expects no reply has been handed over to the peer's machine. */
+    /** Notes that a request which expects no reply has reached the peer's machine. */
     public void onStreamSent(long stream, long now, Outbox out) {
         userMessages.onStreamSent(stream, out);
     }
 
-    /** A held stream, whoever opened it, has ended from the other side, or on the way. */
+    /** Handles a held stream that the other side or the network has ended, whichever side opened it. */
     public void onStreamBroken(long stream, long now, Outbox out) {
         guards.onBroken(stream, now, out);
     }
 
-    /** A timer has come due. */
+    /** Handles a timer that is due. */
     public void onTimer(Timer timer, long now, Outbox out) {
         timer.fire(router, now, out);
         detector.look(now, out);
         router.afterInput(now, out);
     }
 
-    /** Whether the timer is known to have no effect any more. A driver may drop it instead of waking up for it. */
+    /**
+     * Returns whether the timer is known to have no effect any more. A driver may drop it instead of waking up for it.
+     */
     public boolean isStale(Timer timer) {
         return (timer instanceof Timer.ProbeTimeout timeout && !detector.awaits(timeout.sequence()))
                 || (timer instanceof Timer.ProbeEnd end && !detector.awaits(end.sequence()));
     }
 
-    /** A packet to that address did not leave this machine: no route, no permission, an interface that is down. */
+    /** Handles a packet that could not leave this machine: no route, no permission, or an interface that is down. */
     public void onSendFailed(Address to, long now, Outbox out) {
         detector.onSendFailed(to, now, out);
     }
 
-    /** The driver measured its own machine: about once a second, and when it was away at once, before what waited. */
+    /**
+     * Takes the driver's measurement of its machine. Call it about once a second, and after a pause before any waiting
+     * input.
+     */
     public void onLoad(Load load, long now, Outbox out) {
         health.report(load, now, out);
     }
@@ -238,21 +248,27 @@ public final class Node {
     /**
      * Joins through a seed: one push/pull. Answers with {@link Event.SeedJoined} or {@link Event.SeedFailed} of that
      * number.
+     *
      * @param join chosen by the driver, 0 or more
-     * @param replay whether to hear user events again that the seed remembers
+     * @param replay whether to deliver the past user events that the seed remembers
      */
     public void join(long join, Address seed, boolean replay, long now, Outbox out) {
         antiEntropy.join(join, seed, replay, out);
     }
 
-    /** Says goodbye to the cluster; {@link Event.LeaveCompleted} follows when everybody could have heard. Once. */
+    /**
+     * Leaves the cluster. {@link Event.LeaveCompleted} follows once everybody could have heard. Further calls have no
+     * effect.
+     */
     public void leave(long now, Outbox out) {
         departure.begin(now, out);
         router.afterInput(now, out);
     }
 
     /**
-     * Announces new metadata. If they say that this node stops ({@link Peers#restartNanos}), {@link Event.LeaveCompleted} follows.
+     * Announces new metadata. If it says that this node restarts ({@link Peers#restartNanos}),
+     * {@link Event.LeaveCompleted} follows.
+     *
      * @throws IllegalArgumentException above {@value Identity#MAX_META_BYTES} bytes
      */
     public void updateMeta(Bytes meta, long now, Outbox out) {
@@ -261,7 +277,7 @@ public final class Node {
         router.afterInput(now, out);
     }
 
-    /** Others reach this node at that address from now on: it tells them, by {@link Departure}. */
+    /** Announces that this node has a new address; see {@link Departure}. */
     public void moveTo(Address address, long now, Outbox out) {
         departure.move(address, now, out);
         forwarding.afterInput(now, out);
@@ -269,7 +285,8 @@ public final class Node {
     }
 
     /**
-     * Has a failed member regarded as left (Serf's force-leave). A live member refutes it.
+     * Marks a failed member as left (Serf's force-leave). A live member refutes it.
+     *
      * @param prune also forget it at once
      * @return false if no such member is known; the intent is spread all the same
      */
@@ -314,8 +331,8 @@ public final class Node {
     }
 
     /**
-     * Goes on after the Lamport times that this node had reached before its process ended: what is older is no news. Only
-     * before {@link #start}.
+     * Continues from the Lamport times that an earlier process had reached, so that older messages are not delivered
+     * again. Call it before {@link #start}.
      */
     public void restore(long memberTime, long eventTime, long queryTime) {
         intents.restore(memberTime);
@@ -324,7 +341,8 @@ public final class Node {
     }
 
     /**
-     * Tells everybody that something happened (Serf's user event); this node hears it as well.
+     * Sends a user event to all members, including this node.
+     *
      * @throws IllegalArgumentException above a limit
      * @throws IllegalStateException if Serf is not above
      */
@@ -334,8 +352,9 @@ public final class Node {
     }
 
     /**
-     * Asks the members something (Serf's query), this node included. Answers with {@link Event.QueryAcked},
+     * Sends a query to all members, including this node. Answers with {@link Event.QueryAcked},
      * {@link Event.QueryAnswered} and in the end {@link Event.QueryEnded} of that number.
+     *
      * @param number chosen by the driver
      * @throws IllegalArgumentException above a limit
      * @throws IllegalStateException if too many queries wait, or Serf is not above
@@ -354,7 +373,7 @@ public final class Node {
         gossip.tickIfNews(now, out);
     }
 
-    /** Ends a query of this node without a word; no effect if it has ended. */
+    /** Ends a query of this node without an event; no effect if it has ended. */
     public void cancelQuery(long number) {
         queries.cancel(number);
     }
@@ -368,57 +387,62 @@ public final class Node {
         replies.answer(time, id, payload, now, out);
     }
 
-    /** This node's part in the shared state. */
+    /** Returns this node's shared state. */
     public SharedState state() {
         return state;
     }
 
-    /** Where the member is in the network, this node included; null if that is not known. */
+    /** Returns the network coordinate of a member or of this node; null if it is unknown. */
     public @Nullable Coordinate coordinate(String member) {
         return self().name().equals(member) ? coordinates.own() : coordinates.of(member);
     }
 
-    /** How suspicious the member's silence is, where heartbeats are counted: {@link Heartbeats#phi}. */
+    /** Returns how suspicious the member's silence is, if it is judged by heartbeats: {@link Heartbeats#phi}. */
     public OptionalDouble phi(String member, long now) {
         return heartbeats.phi(member, now);
     }
 
-    /** Longest user message that fits into a packet, in bytes. It changes with the layers around messages. */
+    /**
+     * Returns the length of the longest user message that fits into a packet. It changes with the label and encryption.
+     */
     public int maxUserMessage() {
         return userMessages.maxBytes();
     }
 
-    /** This node as a member. */
+    /** Returns this node as a member. */
     public Member self() {
         return membership.self();
     }
 
-    /** Whom this node knows, itself included; read only, valid until the next input. */
+    /** Returns the known members, including this node. The table is read-only, and valid until the next input. */
     public MemberTable members() {
         return members;
     }
 
-    /** What this node counted since it started. */
+    /** Returns what this node counted since it started. */
     public Counters counters() {
         return counters;
     }
 
-    /** {@link Vitals#health} alone. It and the next two are cheap enough to ask of thousands of nodes each second. */
+    /**
+     * Returns {@link Vitals#health} alone. This and the next two are cheap enough to call on thousands of nodes each
+     * second.
+     */
     public int healthScore() {
         return health.score();
     }
 
-    /** {@link Vitals#queuedUpdates} alone. */
+    /** Returns {@link Vitals#queuedUpdates} alone. */
     public int queuedUpdates() {
         return dissemination.size();
     }
 
-    /** {@link Vitals#suspicions} alone. */
+    /** Returns {@link Vitals#suspicions} alone. */
     public int suspected() {
         return suspicions.size();
     }
 
-    /** Figures at this moment. */
+    /** Returns the current metrics. */
     public Vitals vitals() {
         return Vitals.of(this);
     }

@@ -29,12 +29,12 @@ public interface Outbox {
     void reply(long stream, StreamMessage reply);
 
     /**
-     * Ends a stream that is held, whoever opened it; the node hears no more of it. No effect if it has ended already: its
-     * end may be on the way to the node.
+     * Ends a held stream, whichever side opened it. The node hears no more of it. No effect if it has already ended,
+     * which the node may not know yet.
      */
     void close(long stream);
 
-    /** Asks for the timer back after the delay (nanoseconds, 0 or more). */
+    /** Schedules a timer after a delay of 0 or more nanoseconds. */
     void schedule(long delayNanos, Timer timer);
 
     /** Tells the application. */

@@ -5,10 +5,10 @@ package dev.hearsay.core;
  * only, so that it gives the same numbers on every JVM and in a browser. One per node; never shared.
  */
 public final class Prng {
-    /** How many numbers the state is. */
+    /** The length of the state, in {@code int}s. */
     public static final int STATE_INTS = 4;
 
-    // Computed at the start: in a browser, a constant of 64 bits would be put together again for each number.
+    // Not compile-time constants, because a browser would rebuild a 64-bit constant for each number.
     private static final long FIRST = bits(0xBF58476D, 0x1CE4E5B9);
     private static final long SECOND = bits(0x94D049BB, 0x133111EB);
 
@@ -28,7 +28,7 @@ public final class Prng {
         s3 = (int) (b >>> 32) | 1;
     }
 
-    /** Goes on where another was, which has been {@linkplain #copyTo copied} there. */
+    /** Resumes from a state that {@link #copyTo} has saved. */
     public Prng(int[] state, int at) {
         s0 = state[at];
         s1 = state[at + 1];
@@ -44,7 +44,10 @@ public final class Prng {
         state[at + 3] = s3;
     }
 
-    /** A bijective scramble of 64 bits (splitmix64's finaliser): for hashing counters and seeds into random-looking bits. */
+    /**
+     * Returns a bijective scramble of 64 bits (splitmix64's finaliser): for hashing counters and seeds into
+     * random-looking bits.
+     */
     public static long mix(long z) {
         z = (z ^ z >>> 30) * FIRST;
         z = (z ^ z >>> 27) * SECOND;
@@ -55,7 +58,7 @@ public final class Prng {
         return ((long) high << Integer.SIZE) | (low & 0xFFFFFFFFL);
     }
 
-    /** 32 random bits. */
+    /** Returns 32 random bits. */
     public int nextInt() {
         int result = Integer.rotateLeft(s1 * 5, 7) * 9;
         int t = s1 << 9;
@@ -69,7 +72,7 @@ public final class Prng {
     }
 
     /**
-     * A number from 0 to {@code bound - 1}, each equally likely.
+     * Returns a number from 0 to {@code bound - 1}, each equally likely.
      *
      * @throws IllegalArgumentException if the bound is not positive
      */
@@ -86,12 +89,12 @@ public final class Prng {
         return bits % bound;
     }
 
-    /** 64 random bits. */
+    /** Returns 64 random bits. */
     public long nextLong() {
         return (long) nextInt() << 32 ^ (nextInt() & 0xFFFFFFFFL);
     }
 
-    /** A duration from 0 up to, not including, the bound in nanoseconds; 0 if the bound is 0 or less. */
+    /** Returns a duration from 0 up to, not including, the bound in nanoseconds; 0 if the bound is 0 or less. */
     public long delayBelow(long boundNanos) {
         return boundNanos <= 0 ? 0 : (nextLong() >>> 1) % boundNanos;
     }

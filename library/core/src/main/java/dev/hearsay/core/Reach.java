@@ -1,21 +1,21 @@
 package dev.hearsay.core;
 
-/** How a node stands with the others, as far as it can tell itself: whether they reach it at the address that it announces, and answer it. */
+/** Whether other members reach a node at its announced address and answer it, as far as the node can tell. */
 public enum Reach {
-    /** Their pings arrive, or there is nobody who should send any. */
+    /** Their pings arrive, or there are no other members. */
     REACHED,
     /**
-     * Some pings arrive, and yet others suspect it again and again, and it refutes that each time. Packets get lost, or only some of the
-     * others reach it: from here both look the same.
+     * Some pings arrive, yet others keep suspecting the node, and it refutes each time. Either packets get lost or only
+     * some members reach it; the node cannot tell which.
      */
     SUSPECTED,
     /** They open streams to it, but their packets do not arrive: something on the way drops UDP. */
     NO_PACKETS,
     /**
-     * They answer it, but nothing arrives that they send of their own accord: nobody has the announced address, or something on the
-     * way lets neither packets nor streams in.
+     * They answer the node, but nothing that they initiate arrives. The announced address is wrong, or something on the
+     * path blocks both packets and streams.
      */
     UNREACHED,
-    /** Nobody answers it, nor asks it anything: it is cut off from the others, or outlives them. What it believes of them is old. */
+    /** Nobody answers or contacts the node: it is cut off, or the others have failed. Its view of them is stale. */
     ALONE
 }

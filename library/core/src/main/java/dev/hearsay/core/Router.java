@@ -3,16 +3,15 @@ package dev.hearsay.core;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.membership.Intents;
 
-/** Which component takes which packet and which timer: nothing is decided here. */
+/** Routes each packet and timer to its component, and decides nothing itself. */
 final class Router implements Message.Receiver, Timer.Handler {
     private final Node node;
 
-    /** Routes to the components of that node. */
     Router(Node node) {
         this.node = node;
     }
 
-    /** After each input: who looks at what it has changed. */
+    /** Lets the components react to what an input has changed. */
     void afterInput(long now, Outbox out) {
         node.queries.afterInput(out);
         node.forwarding.afterInput(now, out);

@@ -7,7 +7,7 @@ import java.util.Arrays;
  * mostly reads one cache line, and the garbage collector has no reference to follow.
  */
 public final class SlotIndex {
-    /** In place of a cell. */
+    /** Means that there is no such cell. */
     public static final int NONE = -1;
 
     private static final int FIRST_CELLS = 4;
@@ -20,25 +20,25 @@ public final class SlotIndex {
 
     private int size;
 
-    /** An empty index. */
+    /** Creates an empty index. */
     public SlotIndex() {}
 
-    /** The first cell with that tag, or {@link #NONE}. Cells are valid until the next change. */
+    /** Returns the first cell with that tag, or {@link #NONE}. Cells are valid until the next change. */
     public int first(int tag) {
         return search(home(tag), tag);
     }
 
-    /** Reads the cell where a search for that tag begins, and returns a number that means nothing. It takes no branch. */
+    /** Pulls the first cell of a search for that tag into the cache, without a branch. The result is meaningless. */
     public int prefetch(int tag) {
         return cells[home(tag)];
     }
 
-    /** The next cell with the tag of that one, or {@link #NONE}. */
+    /** Returns the next cell with the tag of that one, or {@link #NONE}. */
     public int next(int cell) {
         return search(after(cell), cells[cell]);
     }
 
-    /** The slot that the cell stands for. */
+    /** Returns the slot that the cell stands for. */
     public int slot(int cell) {
         return cells[cell + 1] - 1;
     }
@@ -71,7 +71,7 @@ public final class SlotIndex {
         size--;
     }
 
-    /** Takes all slots out, and keeps the room. */
+    /** Removes all slots, and keeps the capacity. */
     public void clear() {
         Arrays.fill(cells, 0);
         size = 0;

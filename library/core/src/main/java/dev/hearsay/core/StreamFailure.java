@@ -27,7 +27,7 @@ public enum StreamFailure {
         this.text = text;
     }
 
-    /** A few words for a person. */
+    /** Returns the failure in a few words. */
     public String text() {
         return text;
     }

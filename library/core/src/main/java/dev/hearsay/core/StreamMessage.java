@@ -16,12 +16,12 @@ public sealed interface StreamMessage {
     /** Hands this message to the receiver's method for its kind. */
     void deliver(long stream, Receiver to, long now, Outbox out);
 
-    /** Whether whoever sends this as a request waits for a reply. */
+    /** Returns whether whoever sends this as a request waits for a reply. */
     default boolean expectsReply() {
         return true;
     }
 
-    /** Whether the stream of this request stays open, idle, until it breaks or somebody closes it. */
+    /** Returns whether the stream of this request stays open, idle, until it breaks or somebody closes it. */
     default boolean holds() {
         return false;
     }
@@ -45,15 +45,15 @@ public sealed interface StreamMessage {
     }
 
     /**
-     * Asks whether the other side believes the same, in place of a {@link PushPull}; the reply is the same from there. If the
-     * sums are equal, that is all. If not, the reply has the sums of parts of the members, and a {@link Delta} follows. Only
-     * between members that can: {@link dev.hearsay.core.membership.Peers.Ability#DIFFERENCES}.
+     * Compares the member lists by their sums, in place of a {@link PushPull}. The reply is the other side's digest.
+     * Equal sums end the exchange. Otherwise the reply also has a sum for each part of the list, and a {@link Delta}
+     * follows. It needs {@link dev.hearsay.core.membership.Peers.Ability#DIFFERENCES}.
      *
      * @param time Lamport time of membership intents
      * @param eventTime Lamport time of user events
      * @param queryTime Lamport time of queries
      * @param sum of hashes of what is believed: {@link dev.hearsay.core.membership.SummedTable#sum}
-     * @param events the same of the user events that are remembered
+     * @param events the sum of hashes of the remembered user events
      * @param parts the sums of parts, four bytes each, or empty
      */
     record Digest(long time, long eventTime, long queryTime, long sum, long events, Bytes parts)
@@ -71,9 +71,10 @@ public sealed interface StreamMessage {
     }
 
     /**
-     * A push/pull about some of the members: those in the parts that are different.
+     * A push/pull about only the members in the parts that differ.
      *
-     * @param parts one bit for each part, the lowest bit of the first byte first: as many bits as the {@link Digest} had parts
+     * @param parts one bit for each part, the lowest bit of the first byte first: as many bits as the {@link Digest}
+     *     had parts
      * @param content what the sender knows about the members in the parts with a 1
      */
     record Delta(Bytes parts, PushPull content) implements StreamMessage {
@@ -113,8 +114,8 @@ public sealed interface StreamMessage {
     }
 
     /**
-     * "When this stream breaks, look whether I am still there; I shall do the same." Not answered, unless by a
-     * {@link Refusal}. Only between members that can: {@link dev.hearsay.core.membership.Peers.Ability#GUARDS}.
+     * Opens a guard stream: when it breaks, each end probes the other. The only answer is a {@link Refusal}. It needs
+     * {@link dev.hearsay.core.membership.Peers.Ability#GUARDS}.
      *
      * @param node the sender's name
      * @param incarnation the sender's, 0 to 2^32 - 1
@@ -131,7 +132,10 @@ public sealed interface StreamMessage {
         }
     }
 
-    /** About shared state, as request and reply, between members that take part: {@link dev.hearsay.core.membership.Peers.Ability#STATE}. */
+    /**
+     * A frame of shared state, as request or reply, between members that take part:
+     * {@link dev.hearsay.core.membership.Peers.Ability#STATE}.
+     */
     record StateExchange(StateFrame frame) implements StreamMessage {
         @Override
         public void deliver(long stream, Receiver to, long now, Outbox out) {
@@ -139,7 +143,7 @@ public sealed interface StreamMessage {
         }
     }
 
-    /** "I cannot take what you sent, because ..." */
+    /** Says why the request was not accepted. */
     record Refusal(String reason) implements StreamMessage {
         @Override
         public void deliver(long stream, Receiver to, long now, Outbox out) {
@@ -148,14 +152,15 @@ public sealed interface StreamMessage {
     }
 
     /**
-     * Serf's half of a push/pull: its Lamport clocks, the newest intent of each member, and the user events it remembers.
+     * Serf's half of a push/pull: its Lamport clocks, the newest intent of each member, and the user events it
+     * remembers.
      *
      * @param time Lamport time of membership intents
      * @param statusTimes per member name, the Lamport time of its newest intent
      * @param left names of members that have left
      * @param eventTime Lamport time of user events
      * @param queryTime Lamport time of queries
-     * @param events in the order of their times; whether they are to be coalesced, is not told here
+     * @param events in the order of their times, without their coalesce flags
      */
     record SerfState(
             long time,

@@ -2,7 +2,7 @@ package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
 
-/** Which component takes what comes over streams: nothing is decided here. */
+/** Routes what comes over streams to its component, and decides nothing itself. */
 final class StreamRouter {
     final StreamMessage.Receiver requests = new Requests();
     final StreamMessage.Receiver replies = new Replies();
@@ -10,13 +10,13 @@ final class StreamRouter {
     private final Node node;
     private final Message.Receiver packets;
 
-    /** Routes to the components of that node; what else comes in packets goes where packets go. */
+    /** @param packets receives the messages that may also come in packets */
     StreamRouter(Node node, Message.Receiver packets) {
         this.node = node;
         this.packets = packets;
     }
 
-    /** A stream that this node opened brought nothing. */
+    /** Routes the failure of a stream that this node opened. */
     void onFailed(long stream, StreamFailure failure, String detail, long now, Outbox out) {
         if (node.detector.owns(stream)) {
             node.detector.onStreamFailed(stream, failure, now, out);
@@ -60,7 +60,7 @@ final class StreamRouter {
 
         @Override
         public void onStreamUser(long stream, StreamMessage.StreamUser user, long now, Outbox out) {
-            // Whence it came does not matter to the layer above, and a stream does not tell.
+            // A stream does not name its sender, and the layer above does not care.
             user.message().deliver(node.membership.self().address(), packets, now, out);
         }
 
@@ -103,7 +103,7 @@ final class StreamRouter {
             }
         }
 
-        /** Whether the stream may be one of the anti-entropy's. */
+        /** Returns whether the stream may belong to anti-entropy. If not, counts the reply as unexpected. */
         private boolean exchanged(long stream, String what, long now, Outbox out) {
             if (node.guards.owns(stream)) {
                 unexpected(stream, what + " instead of silence", now, out);

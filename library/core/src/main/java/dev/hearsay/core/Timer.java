@@ -9,7 +9,9 @@ public sealed interface Timer {
     /** Hands this timer to the handler's method for its kind. */
     void fire(Handler to, long now, Outbox out);
 
-    /** How many nanoseconds a driver may add to that delay, so that this timer shares a wake-up with another. */
+    /**
+     * Returns how many nanoseconds a driver may add to that delay, so that this timer shares a wake-up with another.
+     */
     default long slackNanos(long delayNanos) {
         return 0;
     }
@@ -25,7 +27,7 @@ public sealed interface Timer {
         }
     }
 
-    /** A frequent look that mostly finds nothing to do. It may take twice its delay. */
+    /** A frequent check that mostly finds nothing to do. It may take twice its delay. */
     sealed interface Check extends Timer {
         @Override
         default long slackNanos(long delayNanos) {
@@ -41,7 +43,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The probe with this sequence number, which somebody's doubt has caused, is to be sent. */
+    /** Time to send the out-of-turn probe with this sequence number. */
     record Verification(int sequence) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -49,7 +51,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The direct ping with this sequence number has had its chance: ask others. */
+    /** The direct ping with this sequence number has timed out: ask others. */
     record ProbeTimeout(int sequence) implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -57,7 +59,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The probe with this sequence number has had its time, or a part of it: see what has come. */
+    /** The probe with this sequence number may be over: check what has come. */
     record ProbeEnd(int sequence) implements Judging {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -65,7 +67,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The ping sent on somebody's behalf stayed unanswered: say so. */
+    /** A ping on another member's behalf has timed out: send a nack. */
     record RelayTimeout(int sequence) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -89,7 +91,7 @@ public sealed interface Timer {
         }
     }
 
-    /** Gathered mail is to be sent, if this is still the timer that counts. */
+    /** Time to send the gathered mail, unless the number is stale. */
     record Mail(int number) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -97,7 +99,7 @@ public sealed interface Timer {
         }
     }
 
-    /** What was heard a moment ago is to be forwarded, if this is still the timer that counts. */
+    /** Time to forward recent news, unless the number is stale. */
     record Forward(int number) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -137,7 +139,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The step of leaving with this number has had its time. */
+    /** The step of leaving with this number has timed out. */
     record LeaveTimeout(int step) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -145,7 +147,7 @@ public sealed interface Timer {
         }
     }
 
-    /** The query of this node with that number has had its time. */
+    /** This node's query with that number has timed out. */
     record QueryDeadline(long number) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {
@@ -161,7 +163,7 @@ public sealed interface Timer {
         }
     }
 
-    /** Time to tell of entries that are new, if this is still the timer that counts. */
+    /** Time to spread new entries of shared state, unless the number is stale. */
     record StateRound(int number) implements Timer {
         @Override
         public void fire(Handler to, long now, Outbox out) {

@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application on bare memberlist says and hears: to everybody by gossip, to one member in a packet, or to one
- * member over a stream. Nobody repeats what it hears, and nothing is heard only once: both are the application's
- * business, as in memberlist.
+ * Sends and receives the messages of an application on bare memberlist: by gossip, or to one member in a packet or over
+ * a stream. As in memberlist, receivers neither repeat messages nor filter duplicates. Both are left to the
+ * application.
  */
 final class UserMessages {
     /** Marks the numbers of streams that carry user messages. */
@@ -22,7 +22,7 @@ final class UserMessages {
     private final Dissemination dissemination;
     private final Gossip gossip;
 
-    /** Streams that are open: the caller's number of each. */
+    /** The caller's number for each open stream. */
     private final Map<Long, Long> open = new HashMap<>();
 
     private long lastStream;
@@ -76,7 +76,7 @@ final class UserMessages {
         }
     }
 
-    /** As a part among others, so that it fits beside the smallest of them. */
+    /** Wraps content in a message, after checking that it fits into a compound packet. */
     private Message.User checked(Bytes content) {
         refuseUnderSerf();
         Message.User message = new Message.User(content);
@@ -87,12 +87,12 @@ final class UserMessages {
         return message;
     }
 
-    /** Longest content that fits into a packet. */
+    /** Returns the length of the longest content that fits into a packet. */
     int maxBytes() {
         return node.longestPart() - node.sizes().of(new Message.User(Bytes.EMPTY));
     }
 
-    /** There is no Serf's layer on bare memberlist. */
+    /** Throws on bare memberlist, which has no user events or queries. */
     void refuseWithoutSerf() {
         if (!delegate.serf()) {
             throw new IllegalStateException("there are no user events and queries on bare memberlist");
@@ -101,7 +101,8 @@ final class UserMessages {
 
     private void refuseUnderSerf() {
         if (delegate.serf()) {
-            throw new IllegalStateException("user messages are Serf's in this cluster");
+            throw new IllegalStateException(
+                    "user messages need bare memberlist: in this cluster, Serf's layer uses them");
         }
     }
 }

@@ -13,7 +13,8 @@ public record Versions(int protocolMin, int protocolMax, int protocol, int deleg
     public static final Versions MEMBERLIST = new Versions(1, 5, 2, 0, 0, 0);
 
     /**
-     * Whether the numbers can be true: each range in order and holding the version in use, and a protocol above zero.
+     * Returns whether the numbers can be true: each range in order and holding the version in use, and a protocol above
+     * zero.
      *
      * <p>memberlist checks this on push/pull only, so that one {@code alive} with impossible versions makes every later
      * push/pull fail there (memberlist's "version poisoning"). We check before we believe.
@@ -27,20 +28,19 @@ public record Versions(int protocolMin, int protocolMax, int protocol, int deleg
     }
 
     /**
-     * Whether members that announce these and those versions can be in one cluster: both are plausible, and what each one
-     * speaks, both protocol and delegate, lies in the range of the other. Symmetric. memberlist ({@code verifyProtocol})
-     * holds everybody against everybody and fails a push/pull as a whole; we hold each member against ourselves.
+     * Returns whether members with these and the other versions can share a cluster. Both must be plausible, and each
+     * one's protocol and delegate versions must lie in the other's ranges. memberlist ({@code verifyProtocol}) checks
+     * all members against each other and fails the whole push/pull. Hearsay checks each member against this node.
      */
     public boolean compatible(Versions other) {
         return plausible() && other.plausible() && other.understands(this) && understands(other);
     }
 
     /**
-     * Why members that announce these and those versions cannot be in one cluster, in memberlist's words; empty if they
-     * are {@link #compatible}.
+     * Returns why the two members cannot share a cluster, in memberlist's words; empty if they are {@link #compatible}.
      *
      * @param name of the member with these versions
-     * @param otherName of the member with those
+     * @param otherName of the member with the other versions
      */
     public String objection(String name, String otherName, Versions other) {
         if (!plausible()) {
@@ -59,7 +59,7 @@ public record Versions(int protocolMin, int protocolMax, int protocol, int deleg
                 && other.delegate <= delegateMax;
     }
 
-    /** That what this member speaks is not in the range of the other; empty if it is. */
+    /** Returns which of this member's versions is outside the other's range; empty if none is. */
     private String outside(String name, Versions range) {
         if (protocol < range.protocolMin || protocol > range.protocolMax) {
             return "Node '" + name + "' protocol version (" + protocol + ") is incompatible: [" + range.protocolMin

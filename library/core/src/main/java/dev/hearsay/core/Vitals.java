@@ -1,17 +1,17 @@
 package dev.hearsay.core;
 
 /**
- * A node's figures at one moment.
+ * A node's metrics at one moment.
  *
  * @param health Lifeguard's local health score: 0 is healthy, at most {@link Config#healthMax()} - 1
- * @param local where that comes from
+ * @param local the cause of that score
  * @param reach whether others reach it
  * @param queuedUpdates updates still being spread
  * @param queuedEvents how many of these are user events
  * @param queuedQueries how many of these are queries
  * @param suspicions members under suspicion here
  * @param guards guard streams, opened here or by others
- * @param coordinateResets how often this node's network coordinate began anew
+ * @param coordinateResets how often this node's network coordinate was reset
  * @param memberTime Serf's Lamport time of membership intents
  * @param eventTime Serf's Lamport time of user events
  * @param queryTime Serf's Lamport time of queries
@@ -30,7 +30,7 @@ public record Vitals(
         long eventTime,
         long queryTime) {
 
-    /** Figures of a node that others reach. */
+    /** Creates the metrics of a node that others reach. */
     public Vitals(
             int health,
             Health local,

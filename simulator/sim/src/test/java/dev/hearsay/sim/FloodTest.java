@@ -39,7 +39,7 @@ class FloodTest {
             for (SimNode subject : sim.nodes(0, live)) {
                 assertEquals(MemberState.ALIVE, observer.sees(subject.name()).state(), observer::toString);
             }
-            assertTrue(observer.core().vitals().queuedUpdates() <= 2 * Dissemination.LEAST_BOUND, observer::toString);
+            assertTrue(observer.core().vitals().queuedUpdates() <= 2 * Dissemination.MIN_BOUND, observer::toString);
         }
     }
 

@@ -315,7 +315,7 @@ final class NodeHarness {
         Vitals vitals = node.vitals();
         require(members <= MAX_MEMBERS, "members: ", members);
         require(vitals.suspicions() <= members, "suspicions: ", vitals.suspicions());
-        require(vitals.queuedUpdates() <= 3 * Dissemination.LEAST_BOUND, "updates: ", vitals.queuedUpdates());
+        require(vitals.queuedUpdates() <= 3 * Dissemination.MIN_BOUND, "updates: ", vitals.queuedUpdates());
         require(vitals.health() < config.healthMax(), "health: ", vitals.health());
         require(timers.size() <= OWN_TIMERS + TIMERS_EACH * causes, "timers: ", timers.size());
         require(vitals.guards() == held.size(), "streams that stay open, by the node's count: ", vitals.guards());

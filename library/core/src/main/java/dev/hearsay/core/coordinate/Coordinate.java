@@ -3,18 +3,18 @@ package dev.hearsay.core.coordinate;
 import java.util.Arrays;
 
 /**
- * A place in a space in which distances are round trips: seconds. A point in {@value #DIMENSIONS} dimensions, a height above
- * it (the way from a machine to the network's core, which every path has to go), and an adjustment for what fits into no
- * such space. Immutable.
+ * A position in a space in which distances are round trips, in seconds. It has a point in {@value #DIMENSIONS}
+ * dimensions, a height, and an adjustment for whatever such a space cannot model. The height is the link from a machine
+ * to the network's core, which every path takes. Immutable.
  */
 public final class Coordinate {
     /** Dimensions of Serf's coordinates. */
     public static final int DIMENSIONS = 8;
 
-    /** How sure a member is of its coordinate when it has measured nothing: not at all. Serf's {@code VivaldiErrorMax}. */
+    /** The error of a member that has measured nothing yet. Serf's {@code VivaldiErrorMax}. */
     public static final double MAX_ERROR = 1.5;
 
-    /** Least height: a machine is never right at the core. Seconds. */
+    /** The least height in seconds, as no machine is right at the core. Serf's {@code HeightMin}. */
     public static final double MIN_HEIGHT = 1.0e-5;
 
     /** Where every member begins. */
@@ -39,7 +39,7 @@ public final class Coordinate {
      * Makes a coordinate; the vector is copied.
      *
      * @param vector of any number of dimensions, seconds
-     * @param error the member's own estimate of its relative error, from 0, which is sure, to {@value #MAX_ERROR}
+     * @param error the member's own estimate of its relative error, from 0 (certain) to {@value #MAX_ERROR}
      * @param adjustment added to distances, seconds; may be negative
      * @param height seconds
      */
@@ -47,42 +47,42 @@ public final class Coordinate {
         return new Coordinate(vector.clone(), error, adjustment, height);
     }
 
-    /** How many dimensions the point has. */
+    /** Returns how many dimensions the point has. */
     public int dimensions() {
         return vector.length;
     }
 
-    /** The point's place in that dimension: seconds. */
+    /** Returns the point's position in that dimension, in seconds. */
     public double at(int dimension) {
         return vector[dimension];
     }
 
-    /** A copy of the point: seconds. */
+    /** Returns a copy of the point, in seconds. */
     public double[] vector() {
         return vector.clone();
     }
 
-    /** Relative error as the member estimates it itself. */
+    /** Returns the relative error, as the member itself estimates it. */
     public double error() {
         return error;
     }
 
-    /** Added to distances: seconds. */
+    /** Returns the seconds that are added to distances. */
     public double adjustment() {
         return adjustment;
     }
 
-    /** Above the point: seconds. */
+    /** Returns the height above the point, in seconds. */
     public double height() {
         return height;
     }
 
-    /** The same place with another adjustment. */
+    /** Returns a copy with another adjustment. */
     Coordinate adjusted(double seconds) {
         return new Coordinate(vector, error, seconds, height);
     }
 
-    /** Whether all its numbers are finite; others come only from broken or hostile members. */
+    /** Returns whether all its numbers are finite; others come only from broken or hostile members. */
     public boolean valid() {
         double sum = error + adjustment + height;
         for (double part : vector) {
@@ -92,24 +92,24 @@ public final class Coordinate {
         return !Double.isNaN(sum) && !Double.isInfinite(sum);
     }
 
-    /** Whether a distance between both means anything. */
+    /** Returns whether both have the same dimensions, so that they have a distance. */
     public boolean compatible(Coordinate other) {
         return vector.length == other.vector.length;
     }
 
-    /** Estimated round trip between two members: nanoseconds, 0 or more. Both must be {@link #compatible}. */
+    /** Estimates the round trip between two members: 0 or more nanoseconds. Both must be {@link #compatible}. */
     public long distanceNanos(Coordinate other) {
         return (long) (distance(other) * NANOS);
     }
 
-    /** The same in seconds. */
+    /** Estimates the round trip in seconds. */
     double distance(Coordinate other) {
         double raw = rawDistance(other);
         double adjusted = raw + adjustment + other.adjustment;
         return adjusted > 0 ? adjusted : raw;
     }
 
-    /** Without the adjustments: seconds. */
+    /** Returns the distance without the adjustments, in seconds. */
     double rawDistance(Coordinate other) {
         double squares = 0;
         for (int i = 0; i < vector.length; i++) {

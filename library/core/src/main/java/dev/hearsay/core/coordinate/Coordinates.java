@@ -8,35 +8,35 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's network coordinate, and those of the members that have answered its pings. */
 public final class Coordinates {
-    /** Most members whose coordinates are remembered; then the one that has not answered for longest is forgotten. */
+    /** Most coordinates that are remembered. Beyond that, the member that answered longest ago is forgotten. */
     public static final int MAX_KNOWN = 1 << 14;
 
     private final @Nullable Vivaldi vivaldi;
     private final Counters counters;
     private final KnownCoordinates known = new KnownCoordinates(MAX_KNOWN);
 
-    /** Coordinates of a node. If it does not take part, it has none, and does not look at others'. */
+    /** Creates a node's coordinates. A node that takes no part has none, and ignores those of others. */
     public Coordinates(boolean takesPart, Counters counters, Prng random) {
         this.vivaldi = takesPart ? new Vivaldi(random) : null;
         this.counters = counters;
     }
 
-    /** Where this node is; null if it does not take part. */
+    /** Returns this node's coordinate; null if it takes no part. */
     public @Nullable Coordinate own() {
         return vivaldi == null ? null : vivaldi.own();
     }
 
-    /** How often this node's coordinate came to nothing and began anew. */
+    /** Returns how often this node's coordinate became invalid and was reset. */
     public int resets() {
         return vivaldi == null ? 0 : vivaldi.resets();
     }
 
-    /** Where that member said it is, when it last answered a ping of ours; null if it never did. */
+    /** Returns the coordinate in that member's last ack; null if there was none. */
     public @Nullable Coordinate of(String member) {
         return known.get(member);
     }
 
-    /** A member has answered a ping itself, after so many nanoseconds. */
+    /** Takes the coordinate and the round trip of a member's direct ack. */
     public void observe(Member from, @Nullable Coordinate said, long nanos) {
         if (vivaldi == null || said == null) {
             return;
@@ -51,7 +51,10 @@ public final class Coordinates {
         }
     }
 
-    /** Estimated round trip from this node to one member and on to another: nanoseconds; -1 if a coordinate is missing. */
+    /**
+     * Estimates the round trip from this node through one member to another, in nanoseconds; -1 if a coordinate is
+     * missing.
+     */
     public long detourNanos(String over, String to) {
         Coordinate own = own();
         Coordinate middle = of(over);

@@ -16,7 +16,7 @@ public record FixedPoint(int exponent) {
     /** The unit of a coordinate's error, which is below 2. */
     public static final FixedPoint ERROR = new FixedPoint(-TOP_BIT);
 
-    /** The finest unit that holds the point, the height and the adjustment. */
+    /** Returns the finest unit that holds the point, the height and the adjustment. */
     public static FixedPoint forLengths(Coordinate coordinate) {
         double longest = Math.max(Math.abs(coordinate.height()), Math.abs(coordinate.adjustment()));
         for (int i = 0; i < coordinate.dimensions(); i++) {
@@ -26,7 +26,7 @@ public record FixedPoint(int exponent) {
         return new FixedPoint(Math.max(Byte.MIN_VALUE, Math.min(Byte.MAX_VALUE, magnitude - TOP_BIT)));
     }
 
-    /** The coordinate as a receiver will read it. Rounding it again changes nothing. */
+    /** Returns the coordinate as a receiver will read it. Rounding it again changes nothing. */
     public static Coordinate round(Coordinate exact) {
         FixedPoint lengths = forLengths(exact);
         double[] vector = exact.vector();
@@ -40,12 +40,12 @@ public record FixedPoint(int exponent) {
                 lengths.nearest(exact.height()));
     }
 
-    /** The nearest count of units, within ±32,767. */
+    /** Returns the nearest count of units, within ±32,767. */
     public int count(double value) {
         return clamp((int) Math.floor(value / unit() + 0.5));
     }
 
-    /** The value of so many units, within ±32,767. */
+    /** Returns the value of that many units, limited to ±32,767 units. */
     public double value(int count) {
         return clamp(count) * unit();
     }

@@ -27,7 +27,7 @@ final class KnownCoordinates {
     private int size;
     private long stored;
 
-    /** Room for so many members. */
+    /** Creates a table for at most that many members. */
     KnownCoordinates(int most) {
         this.most = most;
     }
@@ -92,7 +92,10 @@ final class KnownCoordinates {
         return size++;
     }
 
-    /** A search, once a probe and only in a full table, is cheaper than a list that each ack would have to rearrange. */
+    /**
+     * Scans for the oldest record. That happens once a probe and only in a full table, which is cheaper than a list
+     * that each ack rearranges.
+     */
     private int oldest() {
         int oldest = 0;
         for (int slot = 1; slot < size; slot++) {

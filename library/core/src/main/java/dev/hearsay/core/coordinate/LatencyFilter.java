@@ -4,13 +4,12 @@ import dev.hearsay.core.HashCache;
 import dev.hearsay.core.Prng;
 
 /**
- * The median of the last {@value #SAMPLES} round trips to each member, so that one slow answer moves nobody (Ledlie et al.,
- * "Network Coordinates in the Wild", NSDI 2007; Serf's {@code LatencyFilterSize}).
+ * The median of the last {@value #SAMPLES} round trips to each member, so that one slow answer moves nobody (Ledlie et
+ * al., "Network Coordinates in the Wild", NSDI 2007; Serf's {@code LatencyFilterSize}).
  *
- * <p>Sixteen bytes per member measured; one that is displaced from the {@link HashCache} begins anew.
+ * <p>Sixteen bytes per member measured; one that is displaced from the {@link HashCache} starts afresh.
  */
 final class LatencyFilter {
-    /** How many round trips the median is of. */
     static final int SAMPLES = 3;
 
     /** Most members remembered. */
@@ -26,7 +25,7 @@ final class LatencyFilter {
      * Adds a round trip to that member.
      *
      * @param nanos 0 to 17 s
-     * @return the median of its last ones: nanoseconds. Of two, the longer
+     * @return the median of its last round trips in nanoseconds, or the longer of two
      */
     long median(String member, long nanos) {
         int hash = hash(member);
@@ -39,7 +38,7 @@ final class LatencyFilter {
         return (long) middle(times.get(at, 0), times.get(at, 1), times.get(at, 2)) << UNIT_SHIFT;
     }
 
-    /** The member is gone: what was measured says nothing of one that comes under its name. */
+    /** Forgets a member, whose round trips say nothing about a later one with its name. */
     void forget(String member) {
         int at = times.find(hash(member));
         if (at >= 0) {
@@ -47,12 +46,12 @@ final class LatencyFilter {
         }
     }
 
-    /** How many members it remembers. */
+    /** Returns how many members it remembers. */
     int members() {
         return times.size();
     }
 
-    /** The median of up to three; 0 stands for one that is missing. */
+    /** Returns the median of up to three times, where 0 stands for a missing one. */
     private static int middle(int youngest, int before, int oldest) {
         if (before == 0) {
             return youngest;
@@ -63,7 +62,7 @@ final class LatencyFilter {
         return Math.max(Math.min(youngest, before), Math.min(Math.max(youngest, before), oldest));
     }
 
-    /** Names of neighbours differ in few bits: they are scrambled. */
+    /** Hashes a name, with scrambling, because the names of neighbours differ in few bits. */
     static int hash(String member) {
         return (int) Prng.mix(member.hashCode());
     }

@@ -5,10 +5,10 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the coordinate of one node: each measured round trip pulls it towards the other's or pushes it away, as a spring
- * between both would, and the more so the surer the other is (Dabek et al., "Vivaldi: A Decentralized Network Coordinate
- * System", SIGCOMM 2004, figure 3 and section 5.4 on heights). The filter, the adjustment and the gravity, and every constant
- * without another source, are those of Serf's coordinate client.
+ * Keeps the coordinate of one node: each measured round trip pulls it towards the other's or pushes it away, like a
+ * spring, and more strongly the smaller the other's error is (Dabek et al., "Vivaldi: A Decentralized Network
+ * Coordinate System", SIGCOMM 2004, figure 3 and section 5.4 on heights). The filter, the adjustment and the gravity,
+ * and every constant without another source, are those of Serf's coordinate client.
  *
  * <p>Not thread-safe. Equal seeds and equal observations give equal coordinates.
  */
@@ -17,9 +17,9 @@ public final class Vivaldi {
     public static final long MAX_ROUND_TRIP_NANOS = 10_000_000_000L;
 
     /**
-     * Farthest that another member may say it is from the origin, height and adjustment included: seconds. Ours; Serf believes
-     * every finite number. An honest member stays within a few of the longest round trips; one that is not could throw everybody
-     * who measures it so far away that gravity makes it worse.
+     * The greatest distance from the origin that another member may claim, in seconds, height and adjustment included.
+     * Serf accepts every finite number. An honest member stays within a few of the longest round trips. A dishonest one
+     * could throw its neighbours so far away that gravity overshoots.
      */
     public static final double FARTHEST = 100;
 
@@ -32,10 +32,10 @@ public final class Vivaldi {
     /** How many observations the adjustment is the mean of (Lee et al., "On Suitability of Euclidean Embedding", 2010). */
     private static final int ADJUSTMENT_WINDOW = 20;
 
-    /** At so many seconds from the origin, gravity pulls by one second (Ledlie et al. 2007: rho). */
+    /** At this many seconds from the origin, gravity pulls by one second (Ledlie et al. 2007: rho). */
     private static final double GRAVITY_RHO = 150;
 
-    /** What is below counts as nothing: seconds for times and distances; also the least sum of two errors. */
+    /** Smaller times and distances, in seconds, count as zero. It is also the least sum of two errors. */
     private static final double NOTHING = 1.0e-6;
 
     private static final double NANOS = 1.0e9;
@@ -44,14 +44,14 @@ public final class Vivaldi {
     private final Coordinate origin;
     private final LatencyFilter filter = new LatencyFilter();
 
-    /** The last observations: seconds by which they were longer than the raw distance. */
+    /** By how many seconds the last observations exceeded the raw distance. */
     private final double[] misses = new double[ADJUSTMENT_WINDOW];
 
     private int nextMiss;
     private Coordinate own;
     private int resets;
 
-    /** Begins at the origin, sure of nothing. */
+    /** Starts at the origin, with the greatest error. */
     public Vivaldi(Prng prng) {
         this(prng, Coordinate.ORIGIN);
     }
@@ -65,18 +65,18 @@ public final class Vivaldi {
                 : new Coordinate(new double[start.dimensions()], Coordinate.MAX_ERROR, 0, Coordinate.MIN_HEIGHT);
     }
 
-    /** Where this node is, as far as it knows. */
+    /** Returns this node's coordinate. */
     public Coordinate own() {
         return own;
     }
 
-    /** How often the own coordinate came to numbers that are not finite and began anew. */
+    /** Returns how often the coordinate stopped being finite and was reset. */
     public int resets() {
         return resets;
     }
 
     /**
-     * A ping to that member took so long, and its ack carried its coordinate.
+     * Moves the coordinate by the round trip of a ping and the coordinate in its ack.
      *
      * @param member its name
      * @param nanos the round trip
@@ -106,7 +106,7 @@ public final class Vivaldi {
         return null;
     }
 
-    /** The member is gone: the round trips to it are forgotten. */
+    /** Forgets the round trips to a member. */
     public void forget(String member) {
         filter.forget(member);
     }
@@ -138,7 +138,10 @@ public final class Vivaldi {
         own = own.adjusted(sum / (2 * ADJUSTMENT_WINDOW));
     }
 
-    /** The own coordinate, pushed away from the other by so many seconds; towards it if the force is negative. */
+    /**
+     * Returns this node's coordinate, pushed {@code force} seconds away from the other, or towards it if that is
+     * negative.
+     */
     private Coordinate pushed(Coordinate other, double force, double error) {
         double[] direction = new double[own.dimensions()];
         for (int i = 0; i < direction.length; i++) {
@@ -158,7 +161,7 @@ public final class Vivaldi {
         return new Coordinate(direction, error, own.adjustment(), height);
     }
 
-    /** Those in the same place part in a direction left to chance. */
+    /** Picks a random direction in which two members at the same point move apart. */
     private void anyDirection(double[] direction) {
         for (int i = 0; i < direction.length; i++) {
             // From -0.5 to 0.5, of integers: the same on every JVM and in a browser.

@@ -21,9 +21,9 @@ import dev.hearsay.core.membership.Suspicions;
 import java.util.List;
 
 /**
- * Probes one member each protocol period (SWIM, section 3.1): pings it; if it stays silent, asks k others to ping it and
- * tries a stream; if the period ends without any answer, tells the {@link Suspicions}. Members are taken in a shuffled round, so
- * that each is reached within 2n - 1 periods (section 4.3).
+ * Probes one member each protocol period (SWIM, section 3.1): pings it; if it stays silent, asks k others to ping it
+ * and tries a stream; if the period ends without any answer, tells the {@link Suspicions}. Members are taken in a
+ * shuffled round, so that each is reached within 2n - 1 periods (section 4.3).
  *
  * <pre>
  *   this            target          helpers
@@ -36,10 +36,11 @@ import java.util.List;
  *    |=== ping over a stream =&gt;|              at the same time
  * </pre>
  *
- * <p>Members that somebody doubts are probed besides, with ping and stream at once ({@link #probe}). Whose turn it is says {@link ProbeTargets}.
+ * <p>{@link ProbeTargets} decides whose turn it is. Members that are in doubt are also probed out of turn, with ping
+ * and stream at once ({@link #probe}).
  */
 public final class FailureDetector implements Suspicions.Prober {
-    /** Marks the numbers of the detector's streams, so that nobody else's can be meant. */
+    /** Marks the numbers of the detector's streams. */
     private static final long STREAMS = 1L << 32;
 
     private static final int NACK_SINCE_PROTOCOL = 4;
@@ -60,7 +61,7 @@ public final class FailureDetector implements Suspicions.Prober {
     private final ProbeTargets targets;
     private final ReachMonitor reach;
 
-    /** Makes a detector; {@link #start} begins probing. Whom the heartbeats judge need not be probed in turn. */
+    /** Creates a detector; {@link #start} begins probing. Members that are judged by heartbeats get no turn. */
     public FailureDetector(
             NodeContext node,
             Membership membership,
@@ -84,7 +85,7 @@ public final class FailureDetector implements Suspicions.Prober {
         this.reach = new ReachMonitor(node, membership, targets);
     }
 
-    /** The first period begins at a random phase. */
+    /** Schedules the first period at a random phase. */
     public void start(long now, Outbox out) {
         targets.start(now);
         reach.start(now);
@@ -108,20 +109,20 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** How this node stands with the others, as far as it can tell. */
+    /** Returns whether the others reach this node, as far as it can tell. */
     public Reach reach() {
         return reach.verdict();
     }
 
-    /** After each timer: whether anybody is there. */
+    /** Checks whether this node is alone. Called after each timer. */
     public void look(long now, Outbox out) {
         reach.look(now, out);
     }
 
     /**
-     * There is reason to doubt that this member lives: probes it, by ping and stream at once. No effect if it is not
-     * live, or if so many are being verified already that it must wait for its turn. The probe is sent by a timer that is
-     * due at once, and not as an answer to the packet that raised the doubt: no packet may cause more bytes than it has.
+     * Probes a member out of turn, by ping and stream at once. No effect if it is not live, or if too many such probes
+     * are in flight. A timer that is due at once sends the probe. It must not be an answer to the packet that raised
+     * the doubt, because answers may not be longer than their packet.
      */
     @Override
     public void probe(Member member, long now, Outbox out) {
@@ -137,7 +138,7 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** Somebody was doubted a moment ago. */
+    /** Sends a probe that {@link #probe} has scheduled. */
     public void onVerification(Timer.Verification timer, long now, Outbox out) {
         Probe probe = probes.find(timer.sequence());
         if (probe != null) {
@@ -146,10 +147,7 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /**
-     * The member is about to be given up, and this node relies on what others say: a ping tells it once more that it is
-     * accused. If it answers, it lives.
-     */
+    /** Pings a suspect that is about to be given up on other members' word, to remind it of the accusation. */
     @Override
     public void remind(Member member, long now, Outbox out) {
         Probe probe = new Probe(member, responder.nextPing(), Probe.Reason.REMINDER, now);
@@ -164,7 +162,7 @@ public final class FailureDetector implements Suspicions.Prober {
         probe.begin(now, config.protocolPeriodNanos() * slowness, roundTrips.timeout(target) * slowness);
         Message.Ping ping = responder.payloads().shorten(pingOf(probe), target);
         if (config.buddySystem() && target.claimed() == MemberState.SUSPECT) {
-            // Whoever is accused must hear of it first (Lifeguard's buddy system, section IV-C).
+            // The accused must be the first to hear (Lifeguard's buddy system, section IV-C).
             Message.Suspect accusation = new Message.Suspect(
                     target.name(), target.incarnation(), membership.self().name());
             out.send(target.address(), new Message.Compound(List.of(ping, accusation)));
@@ -180,7 +178,7 @@ public final class FailureDetector implements Suspicions.Prober {
         return new Message.Ping(probe.number(), probe.target().name(), self.name(), self.address());
     }
 
-    /** The direct ping has had its chance: ask others, and try a stream. */
+    /** Asks helpers and tries a stream, after the direct ping has timed out. */
     public void onProbeTimeout(Timer.ProbeTimeout timer, long now, Outbox out) {
         Probe probe = probes.find(timer.sequence());
         if (probe == null || probe.helpersAsked() || probe.reason() == Probe.Reason.REMINDER) {
@@ -195,8 +193,8 @@ public final class FailureDetector implements Suspicions.Prober {
     }
 
     /**
-     * A packet to that address did not leave this machine: whoever is probed there cannot answer it, so the rest is tried at
-     * once. If the packets to the helpers fail as well, their nacks are missing, which is evidence against this node.
+     * Tries helpers and a stream at once if a ping could not leave this machine. If the packets to the helpers fail as
+     * well, their missing nacks count against this node's health.
      */
     public void onSendFailed(Address to, long now, Outbox out) {
         Probe probe = probes.unaskedAt(to);
@@ -206,13 +204,13 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** Helpers and a stream, beside the ping. */
     private void askOthers(Probe probe, long now, Outbox out) {
         askHelpers(probe, out);
         if (!probe.streamOpened()) {
             openStream(probe, out);
         }
-        // A stream takes two round trips. Who is silent for less than the whole probe timeout need not be suspected.
+        // A stream takes two round trips. A member that is silent for less than the whole probe timeout is not
+        // suspected.
         long share = (probe.due() - probe.begun()) / config.protocolPeriodNanos() * config.probeTimeoutNanos();
         long ripe = Math.max(now + 2 * probe.pingTime(), probe.begun() + share);
         if (ripe < probe.due()) {
@@ -245,14 +243,14 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** An answer: to this node's own probe, or to a ping on somebody's behalf. */
+    /** Handles an ack to this node's own probe, or to a ping on another member's behalf. */
     public void onAck(Address from, Message.Ack ack, long now, Outbox out) {
         counters.count(Counter.ACKS_RECEIVED);
         if (responder.onAck(ack, out)) {
             return;
         }
         Probe probe = probes.find(ack.sequence());
-        // What a helper passes on has the same number: it says nothing about the time to the member.
+        // An ack that a helper relays has the same number, but says nothing about the round trip to the member.
         if (probe != null
                 && (!probe.helpersAsked() || from.equals(probe.target().address()))) {
             roundTrips.answered(probe.target(), now - probe.begun());
@@ -261,7 +259,7 @@ public final class FailureDetector implements Suspicions.Prober {
         answered(ack.sequence(), now, out);
     }
 
-    /** A helper is there and says that the target did not answer it. */
+    /** Handles a helper's report that the target did not answer it. */
     public void onNack(Message.Nack nack, long now, Outbox out) {
         counters.count(Counter.ACKS_RECEIVED);
         Probe probe = probes.find(nack.sequence());
@@ -273,25 +271,25 @@ public final class FailureDetector implements Suspicions.Prober {
         concludeIfExhausted(probe, now, out);
     }
 
-    /** Whether the probe with that number is in flight. */
+    /** Returns whether the probe with that number is in flight. */
     public boolean awaits(int sequence) {
         return probes.find(sequence) != null;
     }
 
-    /** Whether a stream with that number was opened here. */
+    /** Returns whether a stream with that number was opened here. */
     public boolean owns(long stream) {
         return (stream & STREAMS) != 0;
     }
 
-    /** The target answered over the stream: packets do not get through, but it lives. */
+    /** Ends a probe that the target has answered over the stream. */
     public void onStreamAck(StreamMessage.StreamAck ack, long now, Outbox out) {
         answered(ack.sequence(), now, out);
     }
 
     /**
-     * If nobody listens at the target's address, its machine refuses the stream; if the process dies meanwhile, the stream
-     * breaks, and a second one is refused. Once the ping has had its chance, too (a firewall may refuse streams, and let
-     * packets pass), waiting for the rest of the period would add nothing.
+     * Handles a probe's failed stream. If nobody listens at the target's address, its machine refuses the stream. If
+     * the process dies meanwhile, the stream breaks and a second one is refused. The probe then ends as soon as the
+     * ping has timed out too, which it must because a firewall may refuse streams but let packets pass.
      */
     public void onStreamFailed(long stream, StreamFailure failure, long now, Outbox out) {
         Probe probe = probes.find((int) stream);
@@ -302,7 +300,7 @@ public final class FailureDetector implements Suspicions.Prober {
             openStream(probe, out);
         } else if (failure == StreamFailure.REFUSED || failure == StreamFailure.CLOSED) {
             probe.refuse(now);
-            // The refusal took a round trip, so the ping is not given more than the least that pings are given.
+            // The refusal has taken a round trip, so the ping gets only the shortest timeout.
             long chance = Math.min(probe.pingTime(), roundTrips.least() * (health.score() + 1));
             if (probe.helpersAsked()
                     || now - probe.begun() >= chance
@@ -326,7 +324,7 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** The probe's time is over, or all that a stream needs. */
+    /** Ends a probe whose time is over, or whose stream has had enough time and whose helpers have all sent nacks. */
     public void onProbeEnd(Timer.ProbeEnd timer, long now, Outbox out) {
         Probe probe = probes.find(timer.sequence());
         if (probe != null && now < probe.due()) {
@@ -356,7 +354,10 @@ public final class FailureDetector implements Suspicions.Prober {
         report(probe, false, now, out);
     }
 
-    /** The refusal is true however late it is heard, but the ping's silence is part of the evidence. */
+    /**
+     * Reports a refusal, unless this node was away. A refusal stays true however late it is read, but the ping's
+     * silence does not.
+     */
     private void concludeRefused(Probe probe, long now, Outbox out) {
         probes.end(probe.number());
         long due = probe.helpersAsked() ? now : probe.begun() + probe.pingTime();
@@ -365,7 +366,7 @@ public final class FailureDetector implements Suspicions.Prober {
         }
     }
 
-    /** Whether this node was away when an answer was due: then it accuses nobody of silence. */
+    /** Returns whether this node was away when an answer was due, so that it must not accuse. */
     private boolean withheld(long due, long now, Outbox out) {
         boolean away = health.away(due, now, out);
         if (away) {
@@ -378,7 +379,7 @@ public final class FailureDetector implements Suspicions.Prober {
     private void report(Probe probe, boolean refused, long now, Outbox out) {
         targets.onSilence(probe);
         Member known = node.table().find(probe.target().name());
-        // Whoever has moved meanwhile was not asked.
+        // A member that has moved meanwhile was probed at its old address.
         boolean asked = known != null && known.address().equals(probe.target().address());
         if (known != null && asked && known.claimed().live()) {
             counters.count(Counter.PROBES_FAILED);

@@ -20,28 +20,31 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Keeps idle streams to a few random members, and those that others keep here. When a process dies, its kernel closes its
- * connections, so that the other ends know at once what the next probe would tell them a second later. This is what peers in
- * a full TCP mesh have, at a bounded price.
+ * Keeps idle streams to a few random members, and those that others keep here. When a process dies, its kernel closes
+ * its connections, so the other ends know at once what a probe would tell them a second later. A full TCP mesh gives
+ * the same, but at an unbounded cost.
  *
- * <p>A stream that breaks is no verdict. A firewall may have cut it, or the process was restarted: it is only the reason to
- * probe that member now. Both ends look, so that a member has about twice {@link Config#guards} watchers, of whom any two
- * can accuse it independently. Nothing is sent on a stream: a process that hangs and a machine without power keep theirs, and probes find them.
+ * <p>A stream that breaks is no verdict. A firewall may have cut it, or the process was restarted: it only causes a
+ * probe of that member. Both ends watch, so a member has about twice {@link Config#guards} watchers, of whom any two
+ * can accuse it independently. Nothing is sent on a stream: a process that hangs and a machine without power keep
+ * theirs, and probes find them.
  *
- * <p>Nobody proves the name at the other end. A stranger can hold a stream in a member's name and let it break. That costs this node one
- * probe, at most {@value #MAX_LOOKS} a protocol period.
+ * <p>Nobody proves the name at the other end. A stranger can hold a stream in a member's name and let it break. That
+ * costs this node one probe, at most {@value #MAX_LOOKS} a protocol period.
  */
 public final class Guards {
-    /** Most streams of others that are kept here; who comes later is refused and tries somebody else. */
+    /** Most streams that this node accepts from others. A member that is refused tries another. A guess. */
     public static final int MAX_WARDS = 64;
 
-    /** Marks the numbers of guard streams, so that nobody else's can be meant. */
+    /** Marks the numbers of guard streams. */
     private static final long STREAMS = 1L << 34;
 
-    /** Most members probed in one protocol period because their streams broke; ordinary probing comes to the others. */
+    /**
+     * Most members probed in one protocol period because their streams broke. Ordinary probes reach the rest. A guess.
+     */
     private static final int MAX_LOOKS = 16;
 
-    /** After failures the pause doubles up to so many times. */
+    /** After failures the pause doubles up to this many times. A guess. */
     private static final int MAX_DOUBLINGS = 6;
 
     private final NodeContext node;
@@ -49,7 +52,10 @@ public final class Guards {
     private final SummedTable table;
     private final Membership membership;
 
-    /** By number, both ways, oldest first. At most {@link Config#guards} of its own and {@link #MAX_WARDS} of others. */
+    /**
+     * The streams of both directions by number, oldest first: at most {@link Config#guards} own ones and
+     * {@link #MAX_WARDS} of others.
+     */
     private final Map<Long, Watch> streams = new LinkedHashMap<>();
 
     private long lastStream;
@@ -66,7 +72,6 @@ public final class Guards {
     /** Who is at the other end, since when, and whether this node opened the stream. */
     private record Watch(String name, long since, boolean own) {}
 
-    /** Makes guards that watch nobody; {@link #start} begins. */
     public Guards(NodeContext node, Membership membership) {
         this.node = node;
         this.config = node.config();
@@ -74,7 +79,7 @@ public final class Guards {
         this.membership = membership;
     }
 
-    /** Looks for members to guard from a random moment on. */
+    /** Schedules the first tick at a random phase. */
     public void start(long now, Outbox out) {
         pausedUntil = now;
         out.schedule(node.random().delayBelow(config.protocolPeriodNanos()), new Timer.GuardTick());
@@ -85,12 +90,12 @@ public final class Guards {
         return streams.size();
     }
 
-    /** Whether a stream with that number was opened here. */
+    /** Returns whether a stream with that number was opened here. */
     public boolean owns(long stream) {
         return (stream & STREAMS) != 0;
     }
 
-    /** Closes what guards nobody any more, and opens what is missing. */
+    /** Closes useless streams, and opens missing ones. */
     public void onTick(long now, Outbox out) {
         looks = 0;
         if (!complete || goneBefore != table.gone()) {
@@ -140,15 +145,15 @@ public final class Guards {
     }
 
     /**
-     * This node leaves: whoever will notice the end of its streams hears first why they end. Gossip alone misses one of them now and
-     * then, who would accuse this node.
+     * Sends the farewell to the members that will see this node's streams end. Gossip alone sometimes misses one, which
+     * would then accuse this node.
      */
     public void sayGoodbye(Outbox out) {
         Member self = membership.self();
         tell(new Message.Dead(self.name(), self.incarnation(), self.name()), out);
     }
 
-    /** Tells something to whoever will notice the end of this node's streams. */
+    /** Sends a message to the members at the other ends of this node's streams. */
     public void tell(Message news, Outbox out) {
         for (Watch watch : streams.values()) {
             Member member = table.find(watch.name());
@@ -158,7 +163,10 @@ public final class Guards {
         }
     }
 
-    /** This node has another address: its streams lead nowhere, though perhaps nobody ever says so. New ones take their place. */
+    /**
+     * Closes all streams after this node's address has changed, because they may never report an error. The next tick
+     * opens new ones.
+     */
     public void letGo(Outbox out) {
         streams.keySet().forEach(out::close);
         streams.clear();
@@ -166,8 +174,9 @@ public final class Guards {
     }
 
     /**
-     * Closes those of whoever has left, failed, or is still unknown a stream timeout after it came; all, once this node has
-     * left. The other end takes it for a break, looks, and finds this node alive, or knows that it has left.
+     * Closes the streams to members that have left or failed, or are still unknown after a stream timeout, and all
+     * streams once this node has left. The other end sees a break, and either probes this node or knows that it has
+     * left.
      *
      * @return whether every stream led to a live member
      */
@@ -188,7 +197,7 @@ public final class Guards {
         return allLive;
     }
 
-    /** Somebody wants to guard this node, and to be guarded. */
+    /** Accepts or refuses another member's guard stream. */
     public void onRequest(long stream, StreamMessage.Guard guard, long now, Outbox out) {
         complete = false;
         Member known = table.find(guard.node());
@@ -211,7 +220,7 @@ public final class Guards {
         }
     }
 
-    /** Of two streams that a member has opened, the older one is a leftover. */
+    /** Closes the stream that a member opened earlier, which its new one replaces. */
     private void closeWard(String name, Outbox out) {
         for (Map.Entry<Long, Watch> each : streams.entrySet()) {
             if (!each.getValue().own() && each.getValue().name().equals(name)) {
@@ -222,7 +231,7 @@ public final class Guards {
         }
     }
 
-    /** A guard stream of this node did not come about. Only a refused connection says something about the member. */
+    /** Handles a guard stream that could not be opened. Only a refused connection says something about the member. */
     public void onFailed(long stream, StreamFailure failure, long now, Outbox out) {
         Watch watch = streams.remove(stream);
         if (watch != null) {
@@ -235,7 +244,7 @@ public final class Guards {
         }
     }
 
-    /** A guard stream broke: look at once. */
+    /** Probes the member whose guard stream has broken. */
     public void onBroken(long stream, long now, Outbox out) {
         Watch watch = streams.remove(stream);
         if (watch != null) {
@@ -248,7 +257,7 @@ public final class Guards {
         }
     }
 
-    /** A member that has gone, or says that it is about to, needs no look. */
+    /** Probes a member, unless it is gone or leaving. */
     private void look(String name, long now, Outbox out) {
         Member member = table.find(name);
         boolean selfGone = !membership.self().state().live();
@@ -268,7 +277,7 @@ public final class Guards {
         pausedUntil = now + (config.protocolPeriodNanos() << failures);
     }
 
-    /** Whether the stream has lasted longer than opening one can take. */
+    /** Returns whether the stream has lasted longer than opening one can take. */
     private boolean settled(Watch watch, long now) {
         return now - watch.since() > config.streamTimeoutNanos();
     }

@@ -4,27 +4,30 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.Message;
 
 /**
- * How often heartbeats come in this cluster, and so how much silence means something. There are two explanations for the silence
- * of a member that lives: it is slow, as it was before ({@link PhiAccrual}), or by chance nobody has sent this node the
- * member's counter. Among m other members, if p packets of heartbeats with counters of k others in each reach this node in an
- * interval,
+ * Measures how often heartbeats come in this cluster, and so how much a silence means. A live member can be silent for
+ * two reasons: it is slow, as it was before ({@link PhiAccrual}), or by chance nobody has sent this node its counter.
+ * With m other members, and p packets arriving in an interval, each with the counters of k others:
  *
  * <pre>
  *   P(none of them has the member's counter) = (1 - p/m) × (1 - p/m × min(1, k / (m - 1)))^(m - 1) = e^-rate
  *   phi of chance = rate × (silence - mean) / (interval × ln 10)
  * </pre>
  *
- * with the mean time from heartbeat to heartbeat: so long it takes until what comes is news. Times from heartbeat to heartbeat are not normal where chance decides: their tail falls by the same factor in each interval. A
- * member is suspicious only as far as neither explains its silence: phi is the smaller of the two. Both p and k are measured,
- * so that packets that get lost, and members that are configured otherwise, count as they should.
+ * <p>The mean is the usual time between heartbeats, which a newer counter needs to get here. Where chance decides,
+ * these times are not normally distributed: their tail falls by the same factor in each interval. A member is
+ * suspicious only as far as neither reason explains its silence, so phi is the smaller of the two values. Both p and k
+ * are measured, which accounts for lost packets and for members with other settings.
  */
 final class HeartbeatRate {
     private static final double LN_10 = StrictMath.log(10);
 
-    /** Measures are means over about so many intervals. */
+    /** Measurements are averaged over about this many intervals. A guess. */
     private static final int MEMORY = 64;
 
-    /** Of the counters that arrive so many are newer than what is known, where not all come each interval. */
+    /**
+     * The share of arriving counters that are newer than the known ones, where not all come each interval. Only a first
+     * estimate uses it.
+     */
     private static final double NEW = 0.4;
 
     private final HeartbeatConfig settings;
@@ -39,15 +42,15 @@ final class HeartbeatRate {
     private int packetsNow;
     private int countersNow;
 
-    /** Intervals without any packet since the last one came: they count when that silence has ended. */
+    /** Intervals without any packet since the last one. They are averaged in when the silence ends. */
     private int silent;
 
     private boolean outage;
 
-    /** In an interval. */
+    /** Mean packets in an interval. */
     private double packets;
 
-    /** Of others, in all packets of an interval. */
+    /** Mean counters of other members in all packets of an interval. */
     private double counters;
 
     /** Per interval; infinite if chance plays no part. */
@@ -66,35 +69,35 @@ final class HeartbeatRate {
         this.deviations = PhiAccrual.deviations(settings.threshold());
     }
 
-    /** In nanoseconds. */
+    /** Returns the interval in nanoseconds. */
     long interval() {
         return interval;
     }
 
-    /** The counters of so many others are in a packet. */
+    /** Returns how many counters of other members go into a packet. */
     int subset() {
         return subset;
     }
 
-    /** A packet with counters of so many others has arrived. */
+    /** Counts a packet with that many counters of other members. */
     void packet(int ofOthers) {
         packetsNow++;
         countersNow += ofOthers;
     }
 
     /**
-     * The silence of all has led to a suspicion: it was no rhythm, and does not count when it ends. A node that took it for one
-     * would bear the longer a silence the longer it lasts, and never suspect anybody.
+     * Keeps the present total silence out of the averages, because it has led to a suspicion. A node that took it for
+     * the normal rate would grow more patient the longer it lasted, and never suspect anybody.
      */
     void outage() {
         outage = true;
     }
 
     /**
-     * An interval is over.
+     * Ends an interval.
      *
      * @param others how many other members take part
-     * @param counts whether what arrived says something: not if this node was away
+     * @param counts whether to measure it; false if this node was away
      * @return whether any packet has arrived
      */
     boolean next(int others, boolean counts) {
@@ -124,7 +127,7 @@ final class HeartbeatRate {
         counters += (countersThen - counters) / intervals;
     }
 
-    /** See above; infinite if everybody sends to everybody, or there is nobody. */
+    /** Computes the rate of the formula above; infinite if everybody sends to everybody, or there is nobody. */
     static double rate(int others, double packets, double subset) {
         if (others <= packets) {
             return Double.POSITIVE_INFINITY;
@@ -134,12 +137,12 @@ final class HeartbeatRate {
         return -StrictMath.log(1 - chosen) - (others - 1) * StrictMath.log(1 - told);
     }
 
-    /** Those of a member that has just come: what may be expected of anybody. */
+    /** Returns the arrival history for a new member, from the cluster's rate. */
     PhiAccrual arrivals() {
         return new PhiAccrual(settings.window(), (long) (interval / Math.min(1, NEW * rate)));
     }
 
-    /** After so many nanoseconds of silence a member with such arrivals is suspected. */
+    /** Returns after how many nanoseconds of silence a member with that history is suspected. */
     long limit(PhiAccrual arrivals) {
         return timeout != 0
                 ? timeout
@@ -147,7 +150,7 @@ final class HeartbeatRate {
                         chance + (long) arrivals.mean(), arrivals.limit(deviations, acceptablePause, leastDeviation));
     }
 
-    /** How suspicious so much silence is. */
+    /** Returns how suspicious that much silence is. */
     double phi(PhiAccrual arrivals, long silence) {
         double unusual = arrivals.phi(silence, acceptablePause, leastDeviation);
         double since = Math.max(0, (double) silence - arrivals.mean());

@@ -5,14 +5,17 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.SummedTable;
 import org.jspecify.annotations.Nullable;
 
-/** What a node knows of the heartbeats of one member. The times between them outlive an incarnation, its counter does not. */
+/**
+ * One member's heartbeats, as this node knows them. The arrival history outlives an incarnation, but the counter does
+ * not.
+ */
 final class HeartbeatState {
     private final String name;
 
     /** Null if the member sends no heartbeats. */
     private @Nullable PhiAccrual arrivals;
 
-    /** What was last looked at, to see at a glance whether the member has changed. */
+    /** The claim that was seen last, to detect changes. */
     private Claim claim;
 
     private long key;
@@ -21,13 +24,13 @@ final class HeartbeatState {
     private long last;
     private boolean accused;
 
-    /** The latest tick at which the member was there. */
+    /** The latest tick at which the member was live. */
     private long seen;
 
     /** The latest tick at which its counter was sent. */
     private long sent;
 
-    /** A member that is new, or is again: its silence begins now. */
+    /** Starts to track a member that is new or back. Its silence counts from now. */
     HeartbeatState(Member member, @Nullable PhiAccrual arrivals, long now) {
         this.name = member.name();
         this.claim = member.claim();
@@ -36,7 +39,7 @@ final class HeartbeatState {
         this.last = now;
     }
 
-    /** By what a counter is found: name and incarnation of whose it is. */
+    /** Returns the key of a member's counter: a hash of its name and incarnation. */
     static long key(Member member) {
         return SummedTable.identity(member.name(), member.incarnation());
     }
@@ -57,7 +60,7 @@ final class HeartbeatState {
         return arrivals;
     }
 
-    /** The member has another state, incarnation or metadata. A new incarnation counts from the beginning, and now. */
+    /** Takes the member's new claim. A new incarnation resets the counter and the silence. */
     void become(Member member, @Nullable PhiAccrual nextArrivals, long now) {
         if (member.incarnation() != claim.incarnation()) {
             key = key(member);
@@ -69,7 +72,7 @@ final class HeartbeatState {
         arrivals = nextArrivals;
     }
 
-    /** Whether its counter is known: then others can be told. */
+    /** Returns whether its counter is known, and so can be passed on. */
     boolean heard() {
         return heard;
     }
@@ -78,18 +81,18 @@ final class HeartbeatState {
         return counter;
     }
 
-    /** Whether that would be a heartbeat: counters are compared in a circle, as they are 32 bits long. */
+    /** Returns whether that counter is a new heartbeat. Counters have 32 bits, and are compared around a circle. */
     boolean isNewer(int other) {
         return !heard || other - counter > 0;
     }
 
     /**
-     * A heartbeat.
+     * Records a heartbeat.
      *
-     * @param counts whether the time since the last one says something about the member: not if this node was away
+     * @param counts whether the time since the last one enters the history; false if this node was away
      */
     void beat(int newer, boolean counts, long now) {
-        // What ends a suspicion is no arrivals.
+        // A gap that led to a suspicion stays out of the history.
         if (arrivals != null && heard && !accused && counts) {
             arrivals.heard(now - last);
         }

@@ -24,21 +24,24 @@ import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Suspects members whose heartbeats stay away (van Renesse, Minsky, Hayden, Middleware 1998): each interval a node raises its
- * own counter, and sends the counters it knows to a few random members. A counter that is newer than the one known is a
- * heartbeat of its member, at the time it arrives. How much silence is too much say {@link PhiAccrual} and {@link HeartbeatRate}, or a
- * fixed timeout.
+ * Suspects members whose heartbeats stop (van Renesse, Minsky, Hayden, Middleware 1998): each interval a node raises
+ * its own counter, and sends the counters it knows to a few random members. A counter that is newer than the one known
+ * is a heartbeat of its member, at the time it arrives. {@link PhiAccrual} and {@link HeartbeatRate}, or a fixed
+ * timeout, decide how much silence is too much.
  *
- * <p>The paper sends all counters, so that the load of each member grows with the cluster. Here a packet has at most {@link
- * HeartbeatConfig#subsetBytes()} of them: its sender's own, and those of others in turn, in a random order that is drawn
- * anew each round. While a packet has room for all, heartbeats come about once an interval; above, they come later in
- * proportion to the cluster.
+ * <p>The paper sends all counters, so that the load of each member grows with the cluster. Here a packet has at most
+ * {@link HeartbeatConfig#subsetBytes()} of them: its sender's own, and those of others in turn, in a random order that
+ * is drawn fresh each round. While a packet has room for all, heartbeats come about once an interval; above, they come
+ * later in proportion to the cluster.
  *
- * <p>It judges only members that announced to take part ({@link Peers.Ability#HEARTBEATS}). The others are left to {@link
- * FailureDetector}, which also probes whomever somebody doubts.
+ * <p>It judges only members that announced to take part ({@link Peers.Ability#HEARTBEATS}). The others are left to
+ * {@link FailureDetector}, which also probes any member that is in doubt.
  */
 public final class Heartbeats {
-    /** Most members suspected in one interval; the others follow in the next. Whoever finds all silent may be deaf. */
+    /**
+     * Most members suspected in one interval; the rest follow in the next. A node that finds all silent may be deaf. A
+     * guess.
+     */
     static final int MAX_ACCUSATIONS = 32;
 
     private final NodeContext node;
@@ -55,10 +58,10 @@ public final class Heartbeats {
     /** All live members but this node, by name: never more than the table has. */
     private final Map<String, HeartbeatState> states = new HashMap<>();
 
-    /** The same, by {@link HeartbeatState#key}. */
+    /** The same states, by {@link HeartbeatState#key}. */
     private final Map<Long, HeartbeatState> byKey = new HashMap<>();
 
-    /** The same again, those whose counters have been sent in this round first. */
+    /** The same states in sending order. Those before {@link #turn} have had their turn in this round. */
     private final List<HeartbeatState> turns = new ArrayList<>();
 
     private int turn;
@@ -82,7 +85,7 @@ public final class Heartbeats {
         this.rate = new HeartbeatRate(settings);
     }
 
-    /** The first interval begins at a random phase. */
+    /** Schedules the first interval at a random phase. */
     public void start(long now, Outbox out) {
         if (settings.selected()) {
             lastHeard = now;
@@ -95,13 +98,16 @@ public final class Heartbeats {
         out.schedule(delay, new Timer.HeartbeatTick());
     }
 
-    /** Whether the member is judged here, so that it need not be probed. */
+    /** Returns whether the member is judged here, so that it need not be probed. */
     public boolean judges(Member member) {
         HeartbeatState state = states.get(member.name());
         return state != null && state.arrivals() != null;
     }
 
-    /** How suspicious the member's silence is at this moment ({@link HeartbeatRate#phi}); empty if it is not judged here. */
+    /**
+     * Returns how suspicious the member's silence is at this moment ({@link HeartbeatRate#phi}); empty if it is not
+     * judged here.
+     */
     public OptionalDouble phi(String member, long now) {
         HeartbeatState state = states.get(member);
         PhiAccrual arrivals = state == null ? null : state.arrivals();
@@ -112,12 +118,12 @@ public final class Heartbeats {
                 || !known.claimed().live()) {
             return OptionalDouble.empty();
         }
-        // Whoever has come back, or refuted, since the last tick begins anew.
-        boolean anew = known.incarnation() != state.claim().incarnation();
-        return OptionalDouble.of(rate.phi(arrivals, anew ? 0 : now - state.last()));
+        // A member that has come back or refuted since the last tick starts afresh.
+        boolean fresh = known.incarnation() != state.claim().incarnation();
+        return OptionalDouble.of(rate.phi(arrivals, fresh ? 0 : now - state.last()));
     }
 
-    /** An interval is over: judges the silent, and sends counters. */
+    /** Ends an interval: judges the silent members, and sends counters. */
     public void onTick(long now, Outbox out) {
         boolean away = health.away(due, now, out);
         health.advance(now);
@@ -134,9 +140,9 @@ public final class Heartbeats {
         schedule(rate.interval(), now, out);
     }
 
-    /** Counters have arrived, this node's own perhaps among them. */
+    /** Handles a packet of counters, which may include this node's own. */
     public void onHeartbeats(Message.Heartbeats message, long now, Outbox out) {
-        // What an absence of this node has delayed says nothing about the members.
+        // Heartbeats that waited during a pause of this node say nothing about the members.
         boolean counts = !health.away(now, now, out);
         lastHeard = now;
         rate.packet(message.beats().size() - 1);
@@ -154,9 +160,9 @@ public final class Heartbeats {
         }
     }
 
-    // ---- who is there
+    // ---- members
 
-    /** Takes over who has come, changed or gone. */
+    /** Updates the states for members that have come, changed or gone. */
     private void lookAtMembers(long now) {
         participants = 0;
         for (int i = 0; i < table.live(); i++) {
@@ -231,14 +237,14 @@ public final class Heartbeats {
             deaf |= lastHeard - state.last() <= 0;
             accuse(state, now, out);
         }
-        // Nobody at all was heard for as long: perhaps it is this node that does not hear (Lifeguard, section IV-A).
+        // Nobody else was heard either, so this node may be deaf (Lifeguard, section IV-A).
         if (deaf) {
             health.add(1);
             rate.outage();
         }
     }
 
-    /** Whether the member has said why it is silent. */
+    /** Returns whether the member has announced a restart. */
     private boolean restarts(HeartbeatState state, long now) {
         Member known = table.find(state.name());
         return known != null && membership.restarts().awaited(known, now);
@@ -266,7 +272,7 @@ public final class Heartbeats {
         }
     }
 
-    /** This node's own counter, and those of others whose turn it is, as many as fit. */
+    /** Returns a message with this node's own counter, and as many others in turn as fit. */
     private Message.Heartbeats message() {
         List<Message.Beat> beats = new ArrayList<>();
         beats.add(new Message.Beat(HeartbeatState.key(membership.self()), own));

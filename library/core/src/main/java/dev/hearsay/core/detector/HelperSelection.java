@@ -10,9 +10,9 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Who is asked to ping a silent member: of twice as many as are needed, drawn at random, those over whom the way is shortest
- * by their coordinates, as their answer comes soonest. The first is left to chance: what is near to each other tends to fail
- * together.
+ * Chooses the helpers that ping a silent member. It draws twice as many as needed, and takes those with the shortest
+ * path by their coordinates, as they answer soonest. The first helper stays random, because members that are close
+ * together tend to fail together.
  */
 final class HelperSelection {
     private static final int DRAWN_PER_HELPER = 2;
@@ -25,7 +25,7 @@ final class HelperSelection {
         this.coordinates = coordinates;
     }
 
-    /** Up to {@code indirectProbes} members, without this node and the target. */
+    /** Returns up to {@code indirectProbes} members, without this node and the target. */
     List<Member> choose(Member target) {
         int count = node.config().indirectProbes();
         List<Member> drawn = Sampling.pickLive(
@@ -46,7 +46,7 @@ final class HelperSelection {
         return chosen;
     }
 
-    /** Those whose place is not known come last. */
+    /** Returns the round trip by way of a helper. Helpers without a coordinate sort last. */
     private long detour(Member over, Member target) {
         long nanos = coordinates.detourNanos(over.name(), target.name());
         return nanos < 0 ? Long.MAX_VALUE : nanos;

@@ -1,11 +1,12 @@
 package dev.hearsay.core.detector;
 
 /**
- * How improbable it is that a normal variable is so many standard deviations above its mean, in orders of magnitude.
+ * Computes how improbable it is, in orders of magnitude, that a normal variable lies a given number of standard
+ * deviations above its mean.
  *
- * <p>The complementary error function is the Chebyshev fit of Press et al. (Numerical Recipes, section 6.2), whose relative
- * error is below 1.2e-7 everywhere. Its logarithm needs no number that is too small for a {@code double}, so that a member
- * that has been silent for days has a phi, too.
+ * <p>The complementary error function is the Chebyshev fit of Press et al. (Numerical Recipes, section 6.2), whose
+ * relative error is below 1.2e-7 everywhere. Its logarithm needs no number that is too small for a {@code double}, so
+ * that a member that has been silent for days has a phi, too.
  */
 final class NormalTail {
     private static final double[] FIT = {
@@ -25,7 +26,10 @@ final class NormalTail {
     private static final double LN_2 = StrictMath.log(2);
     private static final double SQRT_2 = Math.sqrt(2);
 
-    /** {@link #deviations} counts in steps of 1/1024: the last bits of a logarithm cannot decide whom a node accuses. */
+    /**
+     * {@link #deviations} counts in steps of 1/1024, so that the last bits of a logarithm cannot decide whom a node
+     * accuses.
+     */
     private static final int STEPS = 1024;
 
     private NormalTail() {}
@@ -39,7 +43,7 @@ final class NormalTail {
         return Math.max(0, -StrictMath.log(1 - StrictMath.exp(tail)) / LN_10);
     }
 
-    /** The least number of deviations, in steps of 1/1024, at which phi is at least that; 0 below 0.301. */
+    /** Returns the least number of deviations, in steps of 1/1024, at which phi is at least that; 0 below 0.301. */
     static double deviations(double phi) {
         int above = STEPS;
         while (phi((double) above / STEPS) < phi) {
@@ -57,7 +61,7 @@ final class NormalTail {
         return (double) above / STEPS;
     }
 
-    /** The logarithm of the complementary error function, from 0 up. */
+    /** Returns the logarithm of the complementary error function, for x of 0 or more. */
     private static double lnErfc(double x) {
         double t = 1 / (1 + x / 2);
         double sum = 0;

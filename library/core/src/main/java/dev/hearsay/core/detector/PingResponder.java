@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * answer to a packet stays within the {@link AnswerBudget}.
  */
 public final class PingResponder {
-    /** Most pings on behalf of others in flight; a further request is dropped, and its sender counts us as silent. */
+    /** Most pings in flight on behalf of others. A further request is dropped, and its sender sees silence. A guess. */
     static final int MAX_RELAYS = 1024;
 
     private final NodeContext node;
@@ -43,8 +43,8 @@ public final class PingResponder {
     /**
      * Makes the answering side.
      *
-     * @param lastPing where the numbers of this node's pings begin: anywhere, so that an ack from before a restart, sent again by
-     *     somebody, is not taken for a new one
+     * @param lastPing a random start for the numbers of this node's pings, so that a replayed ack from before a restart
+     *     matches none
      */
     public PingResponder(
             NodeContext node,
@@ -63,14 +63,13 @@ public final class PingResponder {
         this.roundTrips = new RoundTrips(node.config());
     }
 
-    /** Somebody asks whether this node is there. */
+    /** Answers a ping. */
     public void onPing(Address from, Message.Ping ping, Outbox out) {
         if (!ping.target().isEmpty() && !ping.target().equals(membership.self().name())) {
             counters.count(Counter.PINGS_MISDIRECTED);
             return;
         }
-        // Without a name it is for whoever has the address: perhaps this node's own ping of a member that announces the
-        // same.
+        // This node may receive its own ping, if another member announces the same address. That does not count.
         counters.add(
                 Counter.PINGS_RECEIVED, ping.source().equals(membership.self().name()) ? 0 : 1);
         Address pinger = orElse(ping.sourceAddress(), from);
@@ -86,16 +85,16 @@ public final class PingResponder {
     }
 
     /**
-     * A member gets a coordinate even in answer to a packet that nobody authenticated, which is then shorter than the answer:
-     * else it would never know one without encryption. A forger gains that many bytes against a member, once a packet, and
-     * nothing against anybody else.
+     * Returns whether a pinger is a live member. A member gets the coordinate even if that makes the ack longer than
+     * its unauthenticated ping, or coordinates would need encryption. A forger gains those bytes once a packet, and
+     * only against a member.
      */
     private boolean isMember(String name, Address address) {
         Member member = node.table().find(name);
         return member != null && member.state().live() && member.address().equals(address);
     }
 
-    /** Somebody asks over a stream; a ping for another member stays unanswered there as well. */
+    /** Answers a ping over a stream, unless it is for another member. */
     public void onStreamPing(long stream, Message.Ping ping, Outbox out) {
         if (!ping.target().isEmpty() && !ping.target().equals(membership.self().name())) {
             counters.count(Counter.PINGS_MISDIRECTED);
@@ -105,12 +104,13 @@ public final class PingResponder {
         out.reply(stream, new StreamMessage.StreamAck(ping.sequence()));
     }
 
-    /** Somebody asks this node to ping a third. */
+    /** Pings a third member on the requester's behalf. */
     public void onIndirectPing(Address from, Message.IndirectPing request, Outbox out) {
         Address requester = orElse(request.sourceAddress(), from);
         Member target = node.table().find(request.target());
         if (target == null || !target.address().equals(request.targetAddress()) || requester.equals(target.address())) {
-            // Whoever is no member may be the victim of a forged request. The requester hears at once that we are here.
+            // A target that is no member may be the victim of a forged request. The nack shows the requester that this
+            // node is alive.
             counters.count(Counter.RELAYS_REFUSED);
             if (request.nack()) {
                 answer(requester, new Message.Nack(request.sequence()), answers.left(), out);
@@ -119,7 +119,7 @@ public final class PingResponder {
         }
         Message.Ack later = new Message.Ack(request.sequence(), null);
         int own = nextPing();
-        // The target is another than the requester: each may get as much as the packet has left.
+        // Target and requester are different members, so each may get the whole remaining budget.
         int most = answers.left();
         int reserved = answers.reserve(gossip.bytes(later));
         if (relays.size() >= MAX_RELAYS) {
@@ -137,14 +137,14 @@ public final class PingResponder {
         }
     }
 
-    /** A long name of ours could make the ping longer than the request; the target can do without it. */
+    /** Returns the ping for a relay. It leaves out this node's name if that would make it longer than the request. */
     private Message.Ping pingFor(Member target, int number, int most) {
         Member self = membership.self();
         Message.Ping ping = new Message.Ping(number, target.name(), self.name(), self.address());
         return gossip.bytes(ping) <= most ? ping : new Message.Ping(number, target.name(), "", null);
     }
 
-    /** Sends what answers a packet, with the news that may go along; no more bytes than the packet had. */
+    /** Sends an answer of at most {@code most} bytes, with any news that fits. Returns false if it may not be sent. */
     private boolean answer(Address to, Message message, int most, Outbox out) {
         if (!node.admission().reaches(to)) {
             counters.count(Counter.ANSWERS_REFUSED);
@@ -159,22 +159,21 @@ public final class PingResponder {
         return true;
     }
 
-    /** What pings and acks carry. */
     ProbePayloads payloads() {
         return payloads;
     }
 
-    /** How long members take to answer, for whoever pings them. */
+    /** Returns the measured round trips, which the failure detector shares. */
     RoundTrips roundTrips() {
         return roundTrips;
     }
 
-    /** The number of this node's next ping, its own or one on behalf of others. */
+    /** Returns the number of this node's next ping, its own or one on behalf of others. */
     int nextPing() {
         return ++lastPing;
     }
 
-    /** Passes the answer to a ping on somebody's behalf on. Returns false if the ping was none of these. */
+    /** Relays an ack to the member that requested the ping. Returns false if nobody did. */
     boolean onAck(Message.Ack ack, Outbox out) {
         Relay relay = relays.remove(ack.sequence());
         if (relay == null) {
@@ -184,7 +183,7 @@ public final class PingResponder {
         return true;
     }
 
-    /** The ping on somebody's behalf stayed unanswered. */
+    /** Sends the requester a nack, if it wants one, after a relayed ping has timed out. */
     public void onRelayTimeout(Timer.RelayTimeout timer, Outbox out) {
         Relay relay = relays.remove(timer.sequence());
         if (relay != null && relay.nack()) {

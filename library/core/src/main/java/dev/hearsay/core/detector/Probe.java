@@ -9,9 +9,9 @@ final class Probe {
     enum Reason {
         /** It is its turn: ping first, the rest only if it stays silent. */
         ROUND,
-        /** Somebody has reason to doubt that it lives: ping and stream at once. */
+        /** There is reason to doubt that it is alive: ping and stream at once. */
         DOUBT,
-        /** It is about to be given up on others' word: a ping that tells it so. Its silence adds nothing. */
+        /** It is about to be given up on other members' word, and one ping reminds it. Silence is no evidence. */
         REMINDER
     }
 
@@ -35,7 +35,7 @@ final class Probe {
     private boolean refused;
     private long refusedAt;
 
-    /** A probe of the target, whose ping is still to be sent. */
+    /** Creates a probe whose ping is still to be sent. */
     Probe(Member target, int number, Reason reason, long now) {
         this.target = target;
         this.number = number;
@@ -45,10 +45,10 @@ final class Probe {
     }
 
     /**
-     * Its ping is sent now.
+     * Starts the clock when the ping is sent.
      *
-     * @param time how long the probe may take: if no answer has come by then, it has failed; nanoseconds
-     * @param forPing how long of that the direct ping may take
+     * @param time nanoseconds after which the probe has failed
+     * @param forPing how much of that the direct ping may take
      */
     void begin(long now, long time, long forPing) {
         begun = now;
@@ -56,12 +56,12 @@ final class Probe {
         pingTime = forPing;
     }
 
-    /** The member probed, as it was known when the probe began. */
+    /** Returns the member probed, as it was known when the probe began. */
     Member target() {
         return target;
     }
 
-    /** Of its ping, and of everything that answers. */
+    /** Returns the sequence number of its ping and of all answers. */
     int number() {
         return number;
     }
@@ -82,17 +82,17 @@ final class Probe {
         return pingTime;
     }
 
-    /** The direct ping has had its chance. */
+    /** Notes that the direct ping has timed out. */
     void askHelpers() {
         helpersAsked = true;
     }
 
-    /** Whether {@link #askHelpers} was called: an ack may be from a helper from then on. */
+    /** Returns whether {@link #askHelpers} was called, after which an ack may come from a helper. */
     boolean helpersAsked() {
         return helpersAsked;
     }
 
-    /** One more helper has been asked. */
+    /** Counts a helper, and whether it will send a nack. */
     void expectHelper(boolean nack) {
         helpers++;
         nacksExpected += nack ? 1 : 0;
@@ -110,14 +110,14 @@ final class Probe {
         return streamOpened;
     }
 
-    /** The stream was closed without an answer. Returns whether that happened before. */
+    /** Notes that the stream was closed without an answer. Returns whether that has happened before. */
     boolean broken() {
         boolean before = brokenBefore;
         brokenBefore = true;
         return before;
     }
 
-    /** The target's machine says that the process is gone. */
+    /** Notes that the target's machine has refused the stream. */
     void refuse(long now) {
         refused = true;
         refusedAt = now;
@@ -131,22 +131,22 @@ final class Probe {
         return refused;
     }
 
-    /** A stream would have brought an answer by now. */
+    /** Notes that the stream has had time to bring an answer. */
     void ripen() {
         ripe = true;
     }
 
     /**
-     * Whether nothing more is to be expected: all that were asked have said that the target did not answer them, and the
-     * stream has had its time. If nobody could be asked, or one that knows no nacks, the probe keeps its time.
+     * Returns whether nothing more can come: all helpers have sent nacks, and the stream has had its time. Without
+     * helpers, or with one that knows no nacks, the probe runs to its end.
      */
     boolean exhausted() {
         return ripe && helpers > 0 && nacksReceived >= helpers;
     }
 
     /**
-     * What the failure of this probe says about this node's own health: each helper that stayed silent is a hint that the
-     * fault is here; if none could have spoken, the failure itself is (Lifeguard, section IV-A).
+     * Returns how much this failed probe counts against this node's health: one for each missing nack, or one if none
+     * was expected (Lifeguard, section IV-A).
      */
     int evidenceAgainstSelf() {
         return nacksExpected > 0 ? Math.max(0, nacksExpected - nacksReceived) : 1;

@@ -22,19 +22,18 @@ public final class ProbePayloads {
     private final Coordinates coordinates;
     private final LongSupplier stateSum;
 
-    /** Makes the payloads of a node with those coordinates and that sum of shared state. */
     public ProbePayloads(NodeContext node, Coordinates coordinates, LongSupplier stateSum) {
         this.node = node;
         this.coordinates = coordinates;
         this.stateSum = stateSum;
     }
 
-    /** The ping as that member gets it in a packet. */
+    /** Returns the ping in the form that the target gets in a packet. */
     Message.Ping shorten(Message.Ping ping, Member target) {
         return compact(target) ? new Message.Ping(ping.sequence(), ping.target(), "", ping.sourceAddress()) : ping;
     }
 
-    /** The full answer to a ping. */
+    /** Returns the full answer to a ping. */
     Message.Ack ack(Message.Ping ping) {
         Coordinate own = coordinates.own();
         if (!asksForCompact(ping)) {

@@ -12,24 +12,25 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who is probed in a protocol period. As a rule it is one member: all live ones have their turn in a random order, then all in
- * another (SWIM, section 4.3). So each is reached within 2n - 1 turns.
+ * Chooses the members to probe in a protocol period. Usually that is one: all live members have their turn in a random
+ * order, then in another (SWIM, section 4.3). So each is reached within 2n - 1 turns.
  *
- * <p>But if {@value #SEVERAL} in a row do not answer, many may be gone, or this node is cut off: among hundreds, one at a time would
- * find that out in minutes, and the more fail, the rarer probes are, as the node doubts itself. So a burst begins: the next
- * {@value #BURST} members are probed at once, in each period anew, until one of them answers. Each is asked once. They are ordinary
- * probes, earlier than they would have been, and whoever is silent is suspected as ever. If all are there, a burst costs
- * {@value #BURST} pings and acks, once in {@value #BURST} periods at most: so where it is the network that loses packets, probes at
- * most double. Up to {@value #FEW} others have their turn soon enough without.
+ * <p>If {@value #SEVERAL} in a row do not answer, many may be gone, or this node may be cut off. Among hundreds, single
+ * probes would need minutes to find that out, the more so as failures lower the node's health and slow it down. So a
+ * burst begins: each period the next {@value #BURST} members are probed at once, until one answers. These are ordinary
+ * probes, only earlier, and each member gets one.
+ *
+ * <p>If all are alive, a burst costs {@value #BURST} pings and acks, at most once in {@value #BURST} periods. So packet
+ * loss at most doubles the probes. Up to {@value #FEW} other members have their turn soon enough without bursts.
  */
 final class ProbeTargets {
-    /** So many members in a row have not answered when a burst begins. */
+    /** A burst begins when this many members in a row have not answered. A guess. */
     static final int SEVERAL = 2;
 
-    /** Members probed in one period of a burst. */
+    /** Members probed in one period of a burst. A guess. */
     static final int BURST = 32;
 
-    /** Among so many others there are no bursts. */
+    /** There are no bursts with up to this many other members. A guess. */
     static final int FEW = 8;
 
     private final NodeContext node;
@@ -39,7 +40,7 @@ final class ProbeTargets {
     private final Predicate<Member> watched;
     private final long period;
 
-    /** Those before it in the table had their turn in this round. */
+    /** The members before this index have had their turn in this round. */
     private int cursor;
 
     /** Turns in a row without an answer. */
@@ -49,10 +50,10 @@ final class ProbeTargets {
 
     private long answeredAt;
 
-    /** No burst begins before, as one has just ended with an answer. */
+    /** No burst begins before this time, because one has just ended with an answer. */
     private long restsUntil;
 
-    /** Whom somebody else watches has no turn. */
+    /** @param watched selects the members that heartbeats cover, which get no turn */
     ProbeTargets(NodeContext node, Restarts restarts, Probes probes, Predicate<Member> watched) {
         this.node = node;
         this.table = node.table();
@@ -62,13 +63,12 @@ final class ProbeTargets {
         this.period = node.config().protocolPeriodNanos();
     }
 
-    /** The node begins. */
     void start(long now) {
         answeredAt = now;
         restsUntil = now;
     }
 
-    /** A member has answered a probe. */
+    /** Notes an answered probe, which ends a burst. */
     void onAnswer(long now) {
         unanswered = 0;
         answeredAt = now;
@@ -78,21 +78,24 @@ final class ProbeTargets {
         }
     }
 
-    /** A probe was not answered. It counts if it began after the last answer, and was a turn: whoever is doubted is probed more than once. */
+    /**
+     * Counts an unanswered probe if it was a regular turn that began after the last answer. Probes out of turn may hit
+     * one member repeatedly.
+     */
     void onSilence(Probe probe) {
         if (probe.reason() == Probe.Reason.ROUND && probe.begun() - answeredAt >= 0) {
             unanswered++;
         }
     }
 
-    /** Whether {@value #SEVERAL} members in a row have not answered. */
+    /** Returns whether {@value #SEVERAL} members in a row have not answered. */
     boolean severalSilent() {
         return unanswered >= SEVERAL;
     }
 
     /**
-     * Whose turn it is in this period: one member's, several members' in a burst, or nobody's. Who has said that it restarts has
-     * none until its time is over.
+     * Returns the members to probe in this period: one, several in a burst, or none. A member that has announced a
+     * restart is skipped until its time is over.
      */
     List<Member> next(long now) {
         Predicate<Member> due = member -> !watched.test(member) && !restarts.awaited(member, now);
@@ -100,7 +103,7 @@ final class ProbeTargets {
         if (!bursting) {
             return turn(due);
         }
-        // Whoever has been asked has time to answer, and is suspect after that.
+        // A member that is being probed still has time to answer, and is suspect after that.
         Set<String> asked = probes.turns();
         Predicate<Member> unasked = due.and(member -> !asked.contains(member.name()));
         List<Member> several = new ArrayList<>();
@@ -121,11 +124,12 @@ final class ProbeTargets {
     }
 
     /**
-     * The next live member other than this node that is wanted; null if there is nobody. The order is drawn while walking, one member a
-     * turn (Fisher and Yates). A newcomer stands behind the cursor, where all places are equally likely.
+     * Returns the next wanted live member other than this node; null if there is none. The order is drawn while
+     * walking, one member a turn (Fisher and Yates). A newcomer stands behind the cursor, where all places are equally
+     * likely.
      */
     private @Nullable Member walk(Predicate<Member> wanted) {
-        // In two rounds at most everybody is met. As a rule the first or second look finds somebody.
+        // Two rounds visit every member. Usually the first or second step finds one.
         for (int looks = Math.max(3, 2 * table.live()); looks > 0 && table.live() > 0; looks--) {
             if (cursor >= table.live()) {
                 cursor = 0;

@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
 /** The probes in flight, by the number of their ping. */
 final class Probes {
     /**
-     * Most members probed because of doubt at the same time; a further one waits for its turn in the round. When hundreds
-     * die at once, each node checks some of them and hears of the rest.
+     * Most probes out of turn in flight; further members wait for their turn. When hundreds die at once, each node
+     * checks some of them and hears of the rest. A guess.
      */
     static final int MAX_DOUBTS = 32;
 
-    /** The oldest, which leads to the others. There is usually one or none, so a search is cheaper than a map. */
+    /**
+     * The oldest probe, at the head of a linked list. There is usually one or none, so a search is cheaper than a map.
+     */
     private @Nullable Probe first;
 
     private final Counters counters;
@@ -25,7 +27,7 @@ final class Probes {
         this.counters = counters;
     }
 
-    /** False if there is no room, or if the member is being probed because of doubt already: then there is no such probe. */
+    /** Adds a probe. Returns false for a probe out of turn that is redundant or has no room. */
     boolean begin(Probe probe) {
         if (probe.reason() != Probe.Reason.ROUND) {
             if (redundant(probe)) {
@@ -49,7 +51,7 @@ final class Probes {
         return true;
     }
 
-    /** The one that began before that probe, or the last for null; null if there is none. */
+    /** Returns the predecessor of that probe, or the last probe for null; null if there is none. */
     @SuppressWarnings("ReferenceEquality") // Each probe is one object.
     private @Nullable Probe before(@Nullable Probe probe) {
         Probe before = null;
@@ -59,7 +61,7 @@ final class Probes {
         return before;
     }
 
-    /** The probe whose ping had that number; null if it has ended, or was none of ours. */
+    /** Returns the probe whose ping had that number; null if it has ended, or was none of ours. */
     @Nullable Probe find(int number) {
         for (Probe probe = first; probe != null; probe = probe.next) {
             if (probe.number() == number) {
@@ -69,7 +71,7 @@ final class Probes {
         return null;
     }
 
-    /** Takes the probe with that number out; null if there is none. */
+    /** Removes and returns the probe with that number; null if there is none. */
     @Nullable Probe end(int number) {
         Probe probe = find(number);
         if (probe == null) {
@@ -87,7 +89,10 @@ final class Probes {
         return probe;
     }
 
-    /** The oldest probe of a member at that address whose helpers have not been asked yet; null if there is none. */
+    /**
+     * Returns the oldest probe of a member at that address whose helpers have not been asked yet; null if there is
+     * none.
+     */
     @Nullable Probe unaskedAt(Address address) {
         for (Probe probe = first; probe != null; probe = probe.next) {
             boolean asks = probe.reason() != Probe.Reason.REMINDER && !probe.helpersAsked();
@@ -98,7 +103,7 @@ final class Probes {
         return null;
     }
 
-    /** The names of the members whose turn it was, and who still have time to answer; the caller's own. */
+    /** Returns a new set with the names of the members whose regular probe is in flight. */
     Set<String> turns() {
         Set<String> names = new HashSet<>();
         for (Probe probe = first; probe != null; probe = probe.next) {
@@ -109,7 +114,10 @@ final class Probes {
         return names;
     }
 
-    /** A reminder is a single ping. It must not take the place of the last probe before a verdict, which follows within its time. */
+    /**
+     * Returns whether an equally thorough probe of the member is in flight. A reminder is a single ping, so it must not
+     * block the last probe before a verdict.
+     */
     private boolean redundant(Probe next) {
         for (Probe probe = first; probe != null; probe = probe.next) {
             boolean asThorough = probe.reason() == Probe.Reason.DOUBT || probe.reason() == next.reason();

@@ -10,18 +10,17 @@ import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 
 /**
- * How this node stands with the others: whether they reach it ({@link Reachability}), and whether anybody is there at all.
+ * Decides whether others reach this node ({@link Reachability}), and whether it is alone.
  *
- * <p>Nobody is if for {@value #SILENCE} protocol periods there was no sign of life: no ack or nack, over whatever way, no ping and no
- * heartbeat, although several probes in a row have asked the member, those who were to help, and over a stream ({@link ProbeTargets}).
- * Likewise if heartbeats stay away, or if all others have been given up. A node that was away itself begins to listen anew. Those who
- * have left on purpose are not missed.
+ * <p>It is alone after {@value #SILENCE} protocol periods without an ack, nack, ping or heartbeat, if also several
+ * probes in a row have failed ({@link ProbeTargets}), heartbeats have stopped, or all others have been given up. After
+ * a pause of its own, the node starts counting again. Members that have left on purpose are not missed.
  */
 final class ReachMonitor {
-    /** In protocol periods. */
+    /** Protocol periods without a sign of life, so that a node knows within ten seconds by default. */
     static final int SILENCE = 8;
 
-    /** A node has a timer due at least once a period; if none came for so many, it was away. */
+    /** A node has a timer due at least once a period. If none fires for this many periods, it was away. */
     private static final int AWAY = 2;
 
     private final long period;
@@ -34,12 +33,12 @@ final class ReachMonitor {
 
     private long lookedAt;
 
-    /** Signs of life so far, and since when there was no other. */
+    /** The count of signs of life, and the time since which it has not grown. */
     private long signs;
 
     private long silentSince;
 
-    /** Members whose heartbeats had stayed away until then. */
+    /** The count of members with missed heartbeats at that time. */
     private long missedBefore;
 
     private boolean alone;
@@ -53,18 +52,17 @@ final class ReachMonitor {
         this.reachability = new Reachability(counters);
     }
 
-    /** The node begins. */
     void start(long now) {
         lookedAt = now;
         silentSince = now;
     }
 
-    /** As of the last look. */
+    /** Returns the verdict of the last check. */
     Reach verdict() {
         return alone ? Reach.ALONE : reachability.verdict();
     }
 
-    /** A protocol period is over. */
+    /** Updates the reachability at the end of a protocol period. */
     void onPeriod(long now, Outbox out) {
         if (!membership.leaving()) {
             reachability.advance(table.live() > 1, now);
@@ -72,10 +70,10 @@ final class ReachMonitor {
         }
     }
 
-    /** A timer was due: has anybody been heard since the last one? */
+    /** Checks whether anybody has been heard since the last timer. */
     void look(long now, Outbox out) {
         long heard = signsOfLife();
-        // Who has given up everybody has to find somebody again: a late answer of one of them is not enough.
+        // A node that has given up everybody needs a live member again. A late answer is not enough.
         boolean found = heard != signs && (!alone || table.live() > 1);
         boolean company = found || !missesAnybody();
         boolean away = now - lookedAt > AWAY * period;
@@ -106,7 +104,7 @@ final class ReachMonitor {
                 + counters.get(Counter.HEARTBEATS);
     }
 
-    /** Whether there is anybody else who has not left. */
+    /** Returns whether there is another member that has not left. */
     private boolean missesAnybody() {
         return table.live() > 1 || table.failed() > 0;
     }

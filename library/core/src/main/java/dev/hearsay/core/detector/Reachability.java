@@ -5,25 +5,32 @@ import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Reach;
 
 /**
- * Notices that others do not reach this node. It reaches them, so that to itself all looks well, while they take it for failed.
+ * Notices when others do not reach this node. The node still reaches them, so all looks well to it, while they take it
+ * for failed.
  *
- * <p>Each member pings another one each protocol period, so that in a cluster of any size about one ping a period arrives
- * here. That there are others who should ping, only their answers prove: so time is counted in probes of this node that were
- * answered. Neither a lonely node has any, nor one that was away, nor one that is cut off both ways. Of pings that are due with
- * a chance of 1 - 1/e each, {@value #SILENCE} in a row stay away once in 10^13.
+ * <p>Each member pings one other each protocol period, so about one ping a period arrives here in a cluster of any
+ * size. Only answers prove that there are members that should ping, so time is counted in this node's answered probes.
+ * That count stands still at a node that is alone, paused or cut off both ways. A period brings a ping with a chance of
+ * 1 - 1/e, so {@value #SILENCE} in a row bring none once in 10^13.
  *
- * <p>Where some of the pings arrive, the others' {@linkplain RecurringSuspicion accusations} tell.
+ * <p>If only some pings arrive, {@linkplain RecurringSuspicion recurring accusations} show the problem.
  *
- * <p>It reads what is counted anyway, once a period.
+ * <p>It only reads the node's counters, once a period.
  */
 final class Reachability {
-    /** So many probes were answered and nobody has pinged, in a packet: something else must {@linkplain #CONFIRMATIONS confirm} it. */
+    /**
+     * This many answered probes without an incoming UDP ping are suspicious, but need {@linkplain #CONFIRMATIONS
+     * confirmation}.
+     */
     static final int SILENCE = 30;
 
-    /** So many probes were answered, and no packet came, not even an ack: streams brought the answers. That is enough. */
+    /**
+     * This many probes that were answered only over streams, without any incoming packet, need no confirmation. A
+     * guess.
+     */
     static final int DEAFNESS = 10;
 
-    /** Accusations, or pings over streams, that confirm a silence. */
+    /** Accusations, or pings over streams, that confirm a silence. A guess. */
     static final int CONFIRMATIONS = 3;
 
     private final Counters counters;
@@ -43,15 +50,14 @@ final class Reachability {
     /** Probes answered since the last ping over a stream. */
     private long withoutStream;
 
-    /** Judges by what is counted there from now on. */
     Reachability(Counters counters) {
         this.counters = counters;
     }
 
     /**
-     * A protocol period is over. Returns whether the {@link #verdict} is another than before.
+     * Ends a protocol period, and returns whether the {@link #verdict} has changed.
      *
-     * @param company whether there is anybody who could ping
+     * @param company whether there is any member that could ping
      */
     boolean advance(boolean company, long now) {
         long answered = more(Counter.PROBES_ANSWERED);
@@ -60,11 +66,11 @@ final class Reachability {
         long overStreams = more(Counter.STREAM_PINGS_RECEIVED);
         long accused = more(Counter.REFUTATIONS);
         boolean suspected = recurring.advance(accused, pinged, more(Counter.LOCAL_PAUSES) > 0, now);
-        boolean anew = pinged || !company;
-        unasked = anew ? 0 : unasked + answered;
-        accusations = anew ? 0 : accusations + accused;
-        streamPings = anew ? 0 : streamPings + overStreams;
-        deaf = anew || heard ? 0 : deaf + answered;
+        boolean reset = pinged || !company;
+        unasked = reset ? 0 : unasked + answered;
+        accusations = reset ? 0 : accusations + accused;
+        streamPings = reset ? 0 : streamPings + overStreams;
+        deaf = reset || heard ? 0 : deaf + answered;
         withoutStream = overStreams > 0 ? 0 : withoutStream + answered;
         Reach before = verdict;
         verdict = !company ? Reach.REACHED : suspected ? Reach.SUSPECTED : soften(judge(), now);
@@ -78,7 +84,7 @@ final class Reachability {
         return more;
     }
 
-    /** Who is reached by nobody and by somebody in turn is reached by some. */
+    /** Reports a node that keeps changing between reached and unreached as {@link Reach#SUSPECTED}. */
     private Reach soften(Reach judged, long now) {
         if (judged == Reach.REACHED && verdict != Reach.REACHED) {
             recurring.interrupted(now);
@@ -94,7 +100,7 @@ final class Reachability {
         return streamPings > 0 && withoutStream < SILENCE ? Reach.NO_PACKETS : Reach.UNREACHED;
     }
 
-    /** Whether others reach this node, as of the last {@link #advance}. */
+    /** Returns whether others reach this node, as of the last {@link #advance}. */
     Reach verdict() {
         return verdict;
     }

@@ -1,20 +1,23 @@
 package dev.hearsay.core.detector;
 
 /**
- * Whether others suspect this node again and again, though some of their pings arrive and it refutes each time. One accusation says little,
- * and a network that loses packets for some minutes mends itself: only {@value #LEAST} of them, spread over ten minutes or more, are worth a
- * word. Their reason is not known here: where 30 % of all packets get lost, it looks as where half of the members have no route to this node.
+ * Notices when others keep suspecting this node, although some of their pings arrive and it refutes each time. One
+ * accusation says little, and a few minutes of packet loss pass by themselves. So it takes {@value #MIN_ACCUSATIONS}
+ * accusations over ten minutes or more. The cause stays unknown: 30 % packet loss looks the same as half of the members
+ * having no route to this node.
  *
- * <p>What follows a pause of this node is its own fault, and does not count.
+ * <p>Accusations after a pause of this node are its own fault, and do not count.
  */
 final class RecurringSuspicion {
-    /** So many accusations, at least. */
-    static final int LEAST = 5;
+    static final int MIN_ACCUSATIONS = 5;
 
-    /** From the first of them to the last it takes so long, at least; and so long a silence, of accusers or of pings, ends it. */
+    /**
+     * The least time from the first accusation to the last. As long a time without accusations, or without pings,
+     * resets the count. A guess.
+     */
     static final long LASTING_NANOS = 600_000_000_000L;
 
-    /** So long after a pause, accusations may still come of it. */
+    /** For this long after a pause, accusations are attributed to it. A guess. */
     static final long AFTERMATH_NANOS = 30_000_000_000L;
 
     private long count;
@@ -28,7 +31,7 @@ final class RecurringSuspicion {
     private long pausedAt;
 
     /**
-     * Time has passed. Returns whether there is something that an operator should look at.
+     * Takes the events since the last call, and returns whether an operator should look into them.
      *
      * @param more accusations since the last call
      * @param ping whether somebody has pinged this node since then
@@ -53,21 +56,24 @@ final class RecurringSuspicion {
             last = now;
             count += more;
         }
-        return count >= LEAST && last - first >= LASTING_NANOS;
+        return count >= MIN_ACCUSATIONS && last - first >= LASTING_NANOS;
     }
 
-    /** Nobody reached this node, and now somebody does. */
+    /** Notes that this node is reached again after nobody reached it. */
     void interrupted(long now) {
         interruptions = now - interruptedAt < LASTING_NANOS ? interruptions + 1 : 1;
         interruptedAt = now;
     }
 
-    /** Nobody reaches this node. Returns whether that has come and gone a short while ago, twice: then it counts as accused all the time. */
+    /**
+     * Notes that nobody reaches this node. Returns whether that has come and gone twice lately, in which case the node
+     * counts as accused throughout.
+     */
     boolean resumed(long now) {
         if (interruptions < 2 || now - interruptedAt >= LASTING_NANOS) {
             return false;
         }
-        count = Math.max(count, LEAST);
+        count = Math.max(count, MIN_ACCUSATIONS);
         first = now - LASTING_NANOS;
         last = now;
         return true;

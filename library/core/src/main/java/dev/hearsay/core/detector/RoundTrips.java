@@ -29,7 +29,7 @@ final class RoundTrips {
     private final long probeTimeout;
     private final long floor;
 
-    /** Of each member srtt, which is never 0, in the upper half, then var. */
+    /** For each member, srtt (never 0) in the upper half and var in the lower. */
     private final HashCache times = new HashCache(1);
 
     RoundTrips(Config config) {
@@ -37,7 +37,7 @@ final class RoundTrips {
         this.floor = Math.min(config.probeTimeoutFloorNanos(), probeTimeout);
     }
 
-    /** How long a ping to the member may stay unanswered: nanoseconds. */
+    /** Returns how many nanoseconds a ping to the member may stay unanswered. */
     long timeout(Member to) {
         int at = times.find(hash(to));
         if (floor == 0 || at < 0) {
@@ -47,17 +47,19 @@ final class RoundTrips {
         return Math.max(floor, Math.min(probeTimeout, (srtt(known) + 4 * variation(known)) * UNIT_NANOS));
     }
 
-    /** How long to wait before telling a requester that the member did not answer: it must hear of it in time itself. */
+    /**
+     * Returns how long to wait before sending a requester a nack, which must arrive before the requester's own timeout.
+     */
     long relayTimeout(Member to) {
         return Math.min(timeout(to), probeTimeout / 5 * 4);
     }
 
-    /** The least that a ping may take; {@code probeTimeout} if nothing is measured. */
+    /** Returns the shortest timeout of a ping; {@code probeTimeout} if round trips are not measured. */
     long least() {
         return floor == 0 ? probeTimeout : floor;
     }
 
-    /** The member has answered a ping of ours itself, after so many nanoseconds. */
+    /** Adds the round trip of a ping that the member has answered directly. */
     void answered(Member from, long nanos) {
         if (floor == 0) {
             return;
@@ -75,7 +77,7 @@ final class RoundTrips {
         times.set(at, 0, time(Math.max(1, srtt(known) + error / 8), variation));
     }
 
-    /** The member did not answer in time: what is known of it holds no more. */
+    /** Forgets the round trip of a member that did not answer in time. */
     void unanswered(Member by) {
         int at = times.find(hash(by));
         if (at >= 0) {
@@ -83,7 +85,7 @@ final class RoundTrips {
         }
     }
 
-    /** Names and addresses of neighbours differ in few bits: they are scrambled. */
+    /** Hashes a member, with scrambling, because the names and addresses of neighbours differ in few bits. */
     private static int hash(Member member) {
         return (int) Prng.mix(
                 (long) member.name().hashCode() << 32 ^ member.address().hashCode());

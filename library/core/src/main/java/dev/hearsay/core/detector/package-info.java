@@ -1,9 +1,9 @@
 /**
- * Looks at members: SWIM's probing, heartbeats, and streams that break when a process dies.
+ * Failure detection: SWIM's probing, heartbeats, and streams that break when a process dies.
  *
- * <p>A detector gives nobody up. What it sees, it tells {@link dev.hearsay.core.membership.Suspicions}, where accusing, confirming,
- * refuting and giving up are the same for all. References: SWIM (Das, Gupta, Motivala, DSN 2002, sections 3 and 4.3), Lifeguard
- * (Dadgar, Phillips, Currey, 2018, section IV).
+ * <p>A detector gives nobody up. It reports what it sees to {@link dev.hearsay.core.membership.Suspicions}, which
+ * accuses, confirms and gives up in the same way for all detectors. References: SWIM (Das, Gupta, Motivala, DSN 2002,
+ * sections 3 and 4.3), Lifeguard (Dadgar, Phillips, Currey, 2018, section IV).
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -13,37 +13,37 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hot updates. Each is sent up to a limit that grows with the logarithm of the cluster, those sent least often first,
- * among these the newest first; newer news about a member replaces older (SWIM, section 4.1; memberlist
- * {@code TransmitLimitedQueue}).
+ * Queues the updates that this node is gossiping. Each is sent up to a limit that grows with the logarithm of the
+ * cluster, those sent least often first, among these the newest first; newer news about a member replaces older (SWIM,
+ * section 4.1; memberlist {@code TransmitLimitedQueue}).
  *
- * <p>User messages have a queue of their own, and the right to a share of the bytes sent: in a large cluster under churn
- * news alone could fill every packet (memberlist issue 299). What one side does not need is the other's.
+ * <p>User messages have a queue of their own, and the right to a share of the bytes sent: in a large cluster under
+ * churn news alone could fill every packet (memberlist issue 299). Each queue may use what the other leaves.
  *
- * <p>Bounded by members, not by events: of each kind (news, intents, events, queries, user messages) twice as many as there are members in
- * the table, or {@value #LEAST_BOUND} where that is more; the ones sent most often make room, and are counted. Of news and
- * intents there is one a member anyway: the bound is for members that are forgotten as fast as they are invented.
+ * <p>Each kind (news, intents, events, queries, user messages) is bounded by twice the number of members, or by
+ * {@value #MIN_BOUND} if that is more. The updates sent most often are dropped first, and counted. News and intents
+ * are limited to one a member anyway, so their bound matters only if members are invented and forgotten in a flood.
  */
 public final class Dissemination implements Rumors {
     /** Most parts of a compound that we send: memberlist before 0.2.4 misreads more. */
     public static final int MAX_PARTS = 127;
 
     /** Updates of a kind that may be queued however few members there are (Serf {@code MaxQueueDepth}). */
-    public static final int LEAST_BOUND = 4096;
+    public static final int MIN_BOUND = 4096;
 
-    /** User messages have a right to one byte out of so many. */
+    /** User messages are guaranteed one byte in this many. A guess. */
     private static final int USER_SHARE = 4;
 
-    /** Quarters of its sends that an update may use at once; the rest waits for the gossip tick. */
+    /** Quarters of its sends that an update may use at once; the rest waits for the gossip tick. A guess. */
     private static final int URGENT_QUARTERS = 3;
 
-    /** How many numbers the state is: see {@link #copyTo}. */
+    /** The length of the state that {@link #copyTo} saves. */
     public static final int STATE_INTS = 2;
 
     private static final Subject EVENT = new Subject(Kind.EVENT, null);
     private static final Subject QUERY = new Subject(Kind.QUERY, null);
 
-    /** In place of how often the event was sent: it is not spread, not yet or no more. */
+    /** Stands for the transmit count of an event that is not in the queue. */
     private static final int NONE = -1;
 
     private final Config config;
@@ -116,7 +116,7 @@ public final class Dissemination implements Rumors {
         return news.size() + user.size();
     }
 
-    /** Bytes of the longest update there ever was. */
+    /** Returns the length of the longest update that was ever queued. */
     int longest() {
         return longest;
     }
@@ -131,20 +131,20 @@ public final class Dissemination implements Rumors {
         return user.size(Kind.QUERY);
     }
 
-    /** Whether news about that member (or an intent, if asked so) is still being spread. */
+    /** Returns whether news about that member, or with {@code intent} its intent, is still being spread. */
     public boolean spreading(boolean intent, String node) {
         return news.holds(new Subject(intent ? Kind.INTENT : Kind.NEWS, node));
     }
 
     /**
-     * How often each update is sent: retransmitMult × ceil(log10(n + 1)), n the live members; but not less than what one round
-     * takes, so that in a cluster of a few everybody gets it from its source.
+     * Returns how often each update is sent: retransmitMult × ceil(log10(n + 1)) for n live members. It is at least one
+     * round, so that in a very small cluster everybody hears from the source.
      */
     public int transmitLimit() {
         return Math.max(config.retransmitMult() * digits(table.live()), config.gossipFanout());
     }
 
-    /** The logarithm by which memberlist and Serf scale: ceil(log10(n + 1)), at least 1. */
+    /** Returns the logarithm by which memberlist and Serf scale: ceil(log10(n + 1)), at least 1. */
     public static int digits(int members) {
         int digits = 1;
         for (long power = 10; power <= members; power *= 10) {
@@ -157,7 +157,7 @@ public final class Dissemination implements Rumors {
      * Takes the updates for one packet and counts them as sent once.
      *
      * @param budget bytes the packet has left, each part costing {@link Sizes#perPart()} more than itself
-     * @param urgent only {@linkplain #urgent() those} that need not wait for the gossip tick
+     * @param urgent whether to take only {@linkplain #urgent() updates} that need not wait for the gossip tick
      * @param into receives the messages, at most {@code MAX_PARTS} less what it already holds
      */
     public void take(int budget, boolean urgent, List<Message> into) {
@@ -180,44 +180,50 @@ public final class Dissemination implements Rumors {
         counters.add(Counter.UPDATES_SPREAD, done);
     }
 
-    /** Whether, since this was last asked, something came that had not been queued before. */
+    /** Returns whether a new update was queued since the last call. */
     boolean pollArrived() {
         boolean since = arrived;
         arrived = false;
         return since;
     }
 
-    /** What was to be mailed since this was last asked, or null. */
+    /** Removes and returns the message that waits to be mailed, or null. */
     @Nullable Message pollMail() {
         Message since = toMail;
         toMail = null;
         return since;
     }
 
-    /** Whether there are updates that have not yet used up the sends they may use at once; at times a false yes. */
+    /** Returns whether any update has immediate sends left. It may return a false positive. */
     boolean urgent() {
         int below = urgentBelow(transmitLimit());
         return news.sentLessThan(below) || user.sentLessThan(below);
     }
 
-    /** Whether the urgent events, queries and user messages take more than so many bytes. */
+    /** Returns whether the urgent events, queries and user messages take more than that many bytes. */
     boolean urgentUserBytesExceed(int bytes) {
         return user.size() > 1 && user.bytesExceed(bytes, urgentBelow(transmitLimit()));
     }
 
-    /** A round at least: split over two, sends that are enough for each other member could both go to the same. */
+    /**
+     * Returns how many sends are urgent: at least one round. Split over two rounds, sends that suffice for all members
+     * could reach the same one twice.
+     */
     private int urgentBelow(int limit) {
         return Math.max(limit * URGENT_QUARTERS / 4, Math.min(limit, config.gossipFanout()));
     }
 
-    /** Copies the state, {@value #STATE_INTS} numbers, of one that spreads no news and has had no user message but one event. */
+    /**
+     * Saves the state in {@value #STATE_INTS} numbers. The queue must hold no news, and must have had no user message
+     * but one event.
+     */
     public void copyTo(int[] state, int at) {
         Update event = user.first();
         state[at] = event == null ? NONE : event.transmits;
         state[at + 1] = credit;
     }
 
-    /** Goes on where another was, which has been {@linkplain #copyTo copied} there, with the same event. */
+    /** Resumes from a state that {@link #copyTo} has saved, with the same event. */
     public void resume(Message.UserEvent message, int[] state, int at) {
         credit = state[at + 1];
         int transmits = state[at];
@@ -246,7 +252,7 @@ public final class Dissemination implements Rumors {
     }
 
     private void makeRoom(TransmitQueue queue, Subject subject) {
-        int most = Math.max(LEAST_BOUND, 2 * table.size());
+        int most = Math.max(MIN_BOUND, 2 * table.size());
         if (queue.size(subject.kind()) >= most && !queue.holds(subject) && queue.dropOne(subject.kind())) {
             counters.count(Counter.UPDATES_DROPPED);
         }

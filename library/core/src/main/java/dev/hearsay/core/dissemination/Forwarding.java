@@ -6,30 +6,31 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 
 /**
- * Forwards what has just been heard, instead of leaving it to the next gossip tick, which is half an interval away on
- * average, at every hop. A first round comes after {@link Config#forwardDelayNanos()}, in which what arrives together is
- * gathered; further rounds follow after longer and longer pauses, until three quarters of the sends that an update is
- * allowed are used. The rest is left to the tick: whoever is deaf for a moment hears it then. So as much is sent as ever,
- * only sooner.
+ * Forwards fresh news at once. The next gossip tick is half an interval away on average, and that delay would add up at
+ * every hop.
  *
- * <p>News that keeps coming must not become a packet for each piece of it. Rounds are paid for out of a bucket that holds
- * {@value #BURST} and gains {@value #ROUNDS_PER_INTERVAL} each gossip interval. When it is empty, the tick does it.
+ * <p>The first round comes after {@link Config#forwardDelayNanos()}, which gathers news that arrives together. Further
+ * rounds follow after growing pauses, until an update has used three quarters of its sends. The rest is left to the
+ * tick, for members that receive nothing for a moment. So the number of sends stays the same.
+ *
+ * <p>A steady flow of news must not cost a packet for each piece. So rounds are paid from a bucket that holds
+ * {@value #BURST} and gains {@value #ROUNDS_PER_INTERVAL} each gossip interval. When it is empty, the tick takes over.
  * A round whose packets are full of user messages is cheaper, as waiting would save no packet.
  */
 public final class Forwarding {
     /** Rounds that may follow each other after a quiet time: what two or three pieces of news need. */
     static final int BURST = 8;
 
-    /** Rounds in each gossip interval while news keeps coming; the tick's own is beside them. */
+    /** Rounds in each gossip interval while news keeps coming, in addition to the tick's. A guess. */
     static final int ROUNDS_PER_INTERVAL = 4;
 
-    /** So many rounds of full packets cost as much as one other: about 0.6 MB a second in a LAN. */
+    /** This many rounds of full packets cost as much as an ordinary one: about 0.6 MB a second in a LAN. */
     static final int FULL_ROUNDS = 8;
 
-    /** Each pause is so many times the one before: 1, 3, 9 and 27 ms in a LAN of 1,000. */
+    /** Each pause is this many times the one before: 1, 3, 9 and 27 ms in a LAN of 1,000. */
     private static final int GROWTH = 3;
 
-    /** How many numbers the state is. */
+    /** The length of the state that {@link #copyTo} saves. */
     public static final int STATE_INTS = 9;
 
     private static final int STARTED = 1;
@@ -40,20 +41,19 @@ public final class Forwarding {
     private final long delay;
     private final long price;
 
-    /** What the bucket holds, as the nanoseconds in which it gained that. */
+    /** The content of the bucket, in nanoseconds of refilling. */
     private long saved;
 
     private long savedAt;
     private boolean started;
 
-    /** The timer that counts; those with other numbers are stale. */
+    /** The number of the current timer. Timers with other numbers are stale. */
     private int number;
 
     private boolean waiting;
     private long due;
     private long pause;
 
-    /** Makes the forwarding of a node. */
     public Forwarding(Config config, Dissemination dissemination, Gossip gossip) {
         this.dissemination = dissemination;
         this.gossip = gossip;
@@ -62,7 +62,7 @@ public final class Forwarding {
         this.saved = BURST * price;
     }
 
-    /** Goes on where another was, which has been {@linkplain #copyTo copied} there. */
+    /** Resumes from a state that {@link #copyTo} has saved. */
     public Forwarding(Config config, Dissemination dissemination, Gossip gossip, int[] state, int at) {
         this(config, dissemination, gossip);
         saved = number(state, at);
@@ -93,8 +93,8 @@ public final class Forwarding {
     }
 
     /**
-     * This node itself tells everybody something: it goes by mail at once, besides being spread. Random rounds miss somebody now and
-     * then, who hears it only some rounds later. Mail costs a round.
+     * Mails this node's own event or query at once, in addition to gossiping it. Random rounds sometimes miss a member,
+     * which then hears only some rounds later. Mail costs one round.
      *
      * @return false if no round could be paid for, so that nothing was mailed
      */
@@ -112,7 +112,7 @@ public final class Forwarding {
         return paid;
     }
 
-    /** After each input: if it brought something new to spread, a round is due soon. */
+    /** Schedules a round if the last input has brought something new to spread. */
     public void afterInput(long now, Outbox out) {
         Message news = dissemination.pollMail();
         if (news != null) {

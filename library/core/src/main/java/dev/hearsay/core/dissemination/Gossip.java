@@ -18,7 +18,7 @@ import java.util.List;
  * members each gossip interval (memberlist {@code gossip}). While there is no news, no timer runs.
  */
 public final class Gossip {
-    /** To so many members at most one piece of mail goes. */
+    /** Most members that one piece of mail goes to. A guess. */
     public static final int MAIL = 32;
 
     private final Config config;
@@ -33,7 +33,6 @@ public final class Gossip {
 
     private long tickedAt;
 
-    /** Makes the gossip of the node with that name. */
     public Gossip(
             String self, Config config, MemberTable table, Dissemination dissemination, Sizes sizes, Prng random) {
         this.self = self;
@@ -50,7 +49,7 @@ public final class Gossip {
         out.schedule(random.delayBelow(config.gossipIntervalNanos()), new Timer.GossipTick());
     }
 
-    /** One round, and the timer for the next if there was something to tell. */
+    /** Sends one round, and schedules the next if there was news. */
     public void onTick(long now, Outbox out) {
         ticking = false;
         tickedAt = now;
@@ -130,8 +129,8 @@ public final class Gossip {
     }
 
     /**
-     * Sends what this node has to tell straight to many (direct mail: Demers et al. 1987, section 1.2). Up to {@value #MAIL}
-     * others hear it without a hop between; whomever that misses, gossip reaches.
+     * Sends a message straight to up to {@value #MAIL} members (direct mail: Demers et al. 1987, section 1.2). Gossip
+     * reaches the members that this misses.
      *
      * @return to how many members it went
      */
@@ -144,7 +143,7 @@ public final class Gossip {
         return members.size();
     }
 
-    /** Bytes for the parts of a packet that every path carries. */
+    /** Returns the bytes available for parts in a packet that every path carries. */
     int room() {
         return budget(config.filledBytes());
     }
@@ -157,8 +156,8 @@ public final class Gossip {
     /**
      * Sends the message in answer to a packet, with as many hot updates as fit beside it.
      *
-     * @param most bytes of the packet that is sent
-     * @return the bytes of the packet; 0 if already the message alone would be longer, and nothing was sent
+     * @param most the longest that the packet may be
+     * @return the bytes of the packet; 0 if the message alone would be too long, and nothing was sent
      */
     public int answer(Address to, Message message, int most, Outbox out) {
         int alone = sizes.packet(message);
@@ -170,12 +169,12 @@ public final class Gossip {
         return parts.size() == 1 ? alone : sizes.packet(new Message.Compound(parts));
     }
 
-    /** Bytes of a packet with nothing else in it. */
+    /** Returns the length of a packet with only that message. */
     public int bytes(Message message) {
         return sizes.packet(message);
     }
 
-    /** The message, and what fits beside it into a packet of so many bytes. */
+    /** Returns the message, and the updates that fit beside it into a packet of that length. */
     private List<Message> withNews(Message message, int packetBytes) {
         if (dissemination.size() == 0) {
             return List.of(message);
@@ -194,7 +193,10 @@ public final class Gossip {
         return parts.size() == 1 ? parts.get(0) : new Message.Compound(List.copyOf(parts));
     }
 
-    /** More than others, if there are updates that need more: those risk the way alone or in company. */
+    /**
+     * Returns the size to fill packets to. It is larger than usual if an update needs that, and such a packet may be
+     * lost on a narrow path.
+     */
     private int filledBytes() {
         int longest = dissemination.longest() + sizes.perPart() + sizes.packetOverhead() + sizes.perCompound();
         return Math.max(config.filledBytes(), Math.min(config.packetBytes(), longest));
@@ -205,8 +207,9 @@ public final class Gossip {
     }
 
     /**
-     * Members that have just been given up are told too: that is how they learn that they must refute. So are those that
-     * have just left, in case the farewell was not theirs: else two halves that hold each other for gone never meet again.
+     * Returns whether to gossip to a member. One that has just been given up must learn that it has to refute. One that
+     * has just left is told in case the farewell was not its own. Otherwise two halves that take each other for gone
+     * would never meet again.
      */
     private boolean worthTelling(Member member, long now) {
         return !member.name().equals(self)

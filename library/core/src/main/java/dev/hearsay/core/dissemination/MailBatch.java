@@ -14,10 +14,13 @@ import java.util.List;
  * forgotten before a push/pull can bring it.
  */
 public final class MailBatch {
-    /** Beyond this much mail, to all members together, gossip alone carries the messages. Probes must still find room on the link. */
+    /**
+     * Beyond this much mail, to all members together, gossip alone carries the messages. Probes must still find room on
+     * the link. A guess.
+     */
     static final int BYTES_PER_SECOND = 4 << 20;
 
-    /** Mail waits for at most this part of a gossip interval. */
+    /** Mail waits for at most a gossip interval divided by this. A guess. */
     private static final int WAITS_PER_INTERVAL = 8;
 
     private final NodeContext node;
@@ -26,7 +29,7 @@ public final class MailBatch {
     private final List<Message> waiting = new ArrayList<>();
     private int bytes;
 
-    /** The timer that counts; those with other numbers are stale. */
+    /** The number of the current timer. Timers with other numbers are stale. */
     private int number;
 
     /** Makes an empty batch. */
@@ -52,7 +55,7 @@ public final class MailBatch {
         bytes += cost;
     }
 
-    /** The oldest message has waited long enough. */
+    /** Sends the batch when its oldest message has waited long enough. */
     public void onTimer(Timer.Mail timer, long now, Outbox out) {
         if (timer.number() == number) {
             send(now, out);

@@ -1,6 +1,6 @@
 package dev.hearsay.core.dissemination;
 
-/** Bytes or messages that may be sent: so many each second, and as many as one second's at once after a quiet time (token bucket). */
+/** A token bucket for bytes or messages. It refills at a fixed rate, and holds one second's worth. */
 public final class TokenBucket {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -9,13 +9,13 @@ public final class TokenBucket {
     private long savedAt;
     private boolean started;
 
-    /** A full one. */
+    /** Creates a full bucket. */
     public TokenBucket(long perSecond) {
         this.perSecond = perSecond;
         this.saved = perSecond;
     }
 
-    /** Whether something may be sent now: what it costs may then run into debt. */
+    /** Returns whether anything may be sent. Its cost may then put the bucket into debt. */
     public boolean open(long now) {
         if (!started) {
             started = true;
@@ -26,27 +26,27 @@ public final class TokenBucket {
         return saved > 0;
     }
 
-    /** So much has been sent. */
+    /** Takes tokens, even if that leaves a debt. */
     public void spend(int amount) {
         saved -= amount;
     }
 
-    /** So much has been sent without asking. It takes what is saved up, and adds no debt. */
+    /** Takes as many of the tokens as there are, and adds no debt. */
     public void drain(int amount) {
         saved = Math.min(saved, Math.max(0, saved - amount));
     }
 
-    /** How long until something may be sent again, in nanoseconds; 0 for now. */
+    /** Returns the nanoseconds until something may be sent again; 0 if it may now. */
     public long untilOpen(long now) {
         return open(now) ? 0 : (long) (-saved * NANOS_PER_SECOND / perSecond) + 1;
     }
 
-    /** Whether at least half of it is saved up. */
+    /** Returns whether the bucket is at least half full. */
     public boolean halfFull(long now) {
         return open(now) && 2 * saved >= perSecond;
     }
 
-    /** Whether it is full: nothing has been spent for a while. */
+    /** Returns whether the bucket is full, so that nothing was spent for a while. */
     public boolean full(long now) {
         return open(now) && saved >= perSecond;
     }

@@ -26,10 +26,10 @@ final class TransmitQueue {
 
     private int size;
 
-    /** So many of the lowest tiers are empty, at least. */
+    /** At least this many of the lowest tiers are empty. */
     private int empty;
 
-    /** An empty queue; each update costs so many bytes besides itself. */
+    /** Creates an empty queue in which each update costs {@code perPart} bytes besides itself. */
     TransmitQueue(int perPart) {
         this.perPart = perPart;
     }
@@ -68,31 +68,31 @@ final class TransmitQueue {
         return subject.about() == null ? null : updates.get(subject);
     }
 
-    /** The update that is due next, or null. */
+    /** Returns the update that is due next, or null. */
     @Nullable Update first() {
         return size == 0 ? null : tiers.get(lowest()).newest;
     }
 
-    /** Takes an update away that is there. */
+    /** Removes a queued update. */
     void remove(Update update) {
         tier(update.transmits).remove(update);
         forget(update);
     }
 
-    /** Has an update that is there count as sent so many times. */
+    /** Sets how often a queued update has been sent. */
     void recount(Update update, int transmits) {
         tier(update.transmits).remove(update);
         update.transmits = transmits;
         add(update);
     }
 
-    /** Whether any has been sent less than so many times. */
+    /** Returns whether any update has been sent fewer than that many times. */
     boolean sentLessThan(int times) {
         int lowest = lowest();
         return lowest < tiers.size() && lowest < times;
     }
 
-    /** Whether those sent less than so many times take more than so many bytes. */
+    /** Returns whether the updates sent fewer than {@code times} times take more than {@code bytes}. */
     boolean bytesExceed(int bytes, int times) {
         int left = bytes;
         for (int t = lowest(); t < Math.min(times, tiers.size()); t++) {
@@ -108,7 +108,7 @@ final class TransmitQueue {
      *
      * @param budget bytes that are left
      * @param enough stops when that many have been used
-     * @param below only those sent less than so many times; of brief ones, less than {@code briefBelow} times
+     * @param below takes only updates sent fewer times than this, or than {@code briefBelow} if they are brief
      * @return bytes used, at most the budget
      */
     int take(int budget, int enough, int below, int briefBelow, List<Message> into) {
@@ -134,8 +134,8 @@ final class TransmitQueue {
     }
 
     /**
-     * Counts what was taken as sent once, and puts back what has not been sent often enough. Only now, so that no update
-     * is taken twice for the same packet.
+     * Counts what was taken as sent once, and puts back what has not been sent often enough. Doing that last ensures
+     * that no update is taken twice for the same packet.
      *
      * @return how many were sent for the last time
      */
@@ -181,7 +181,7 @@ final class TransmitQueue {
         empty = Math.min(empty, update.transmits);
     }
 
-    /** The lowest tier that is not empty; their number if all are. */
+    /** Returns the lowest tier that is not empty, or the number of tiers if all are. */
     private int lowest() {
         while (empty < tiers.size() && tiers.get(empty).newest == null) {
             empty++;

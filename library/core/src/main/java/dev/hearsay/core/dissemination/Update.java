@@ -14,7 +14,10 @@ final class Update {
         USER
     }
 
-    /** What the update is about, such as a member's name: a newer one about the same replaces it. Nothing replaces one about null. */
+    /**
+     * What an update is about, such as a member's name. A newer update with the same subject replaces it, unless
+     * {@code about} is null.
+     */
     record Subject(Kind kind, @Nullable String about) {}
 
     final Subject subject;

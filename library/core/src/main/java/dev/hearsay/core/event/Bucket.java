@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * time, and most buckets have a few. So a search through an array of hashes is cheaper than a set. Only a large bucket gets an index.
  */
 final class Bucket {
-    /** What an event counts beside its name and payload. */
+    /** The bytes that an event is charged beside its name and payload. */
     static final int EVENT_COST = 32;
 
-    /** So many events are searched one by one. */
+    /** Up to this many events are searched without an index. */
     static final int FEW = 64;
 
     private final List<Message.UserEvent> events = new ArrayList<>(1);
@@ -39,7 +39,7 @@ final class Bucket {
         if (size >= FEW) {
             index(size);
         }
-        // Whether to coalesce is not told in push/pulls: it makes no other event of it.
+        // Push/pulls do not carry the coalesce flag, so it must not distinguish events.
         events.add(
                 event.coalesce() ? new Message.UserEvent(event.time(), event.name(), event.payload(), false) : event);
         sum += hash;
@@ -65,7 +65,7 @@ final class Bucket {
         return false;
     }
 
-    /** Enters the event with that number, and the first time all before it. */
+    /** Adds the event with that number to the index, and on the first call all earlier ones. */
     private void index(int last) {
         int first = index == null ? 0 : last;
         if (index == null) {
@@ -76,12 +76,12 @@ final class Bucket {
         }
     }
 
-    /** In the order in which they came. */
+    /** Returns the events in order of arrival. */
     List<Message.UserEvent> events() {
         return events;
     }
 
-    /** Of their hashes. */
+    /** Returns the sum of their hashes. */
     long sum() {
         return sum;
     }

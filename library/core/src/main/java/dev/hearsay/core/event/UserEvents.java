@@ -17,14 +17,15 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * User events: spread by gossip, remembered for {@value #BUFFER} Lamport times, and handed over in push/pulls to whoever
- * missed one (Serf {@code handleUserEvent}).
+ * User events: spread by gossip, remembered for {@value #BUFFER} Lamport times, and handed over in push/pulls to
+ * whoever missed one (Serf {@code handleUserEvent}).
  *
- * <p>What is remembered tells what is new. Of older times nobody can say that, so they do not count. All members that have
- * heard the same remember the same, whatever the order: so that one number tells two of them that there is nothing to exchange.
+ * <p>An event is new if it is not remembered. Older times cannot be judged, so their events are dropped. Members that
+ * have heard the same events remember the same, in whatever order they came. One sum therefore tells two members that
+ * there is nothing to exchange.
  */
 public final class UserEvents {
-    /** For so many Lamport times back events are remembered (Serf {@code EventBuffer}). */
+    /** For how many Lamport times events are remembered (Serf {@code EventBuffer}). */
     public static final int BUFFER = 512;
 
     /**
@@ -68,15 +69,15 @@ public final class UserEvents {
         return clock.time();
     }
 
-    /** The clock of events. Those that are no news by it are still remembered for other members. */
+    /** Returns the clock of events. Events that it marks as old are still remembered for other members. */
     public LamportClock clock() {
         return clock;
     }
 
     /**
-     * Tells everybody, this node included.
+     * Sends a user event to all members, including this node.
      *
-     * @return the message that says so
+     * @return its message
      * @throws IllegalArgumentException above a limit, in Serf's words
      */
     public Message.UserEvent fire(String name, Bytes payload, boolean coalesce, Outbox out) {
@@ -100,14 +101,14 @@ public final class UserEvents {
         }
     }
 
-    /** Somebody tells, or repeats. New events are repeated. */
+    /** Handles a gossiped event, and repeats it if it is new. */
     public void onEvent(Message.UserEvent event, Outbox out) {
         if (clock.witness(event.time())) {
             hear(event, true, out);
         }
     }
 
-    /** What another remembers. Nothing of it is repeated: the exchange itself reaches everybody in time. */
+    /** Merges the events of a push/pull. They are not repeated, because the exchanges reach everybody in time. */
     public void merge(long remoteTime, List<Message.UserEvent> events, Outbox out) {
         clock.witnessClock(remoteTime);
         for (Message.UserEvent event : events) {
@@ -117,7 +118,7 @@ public final class UserEvents {
         }
     }
 
-    /** What is remembered, in the order of time. */
+    /** Returns the remembered events, in the order of their times. */
     public List<Message.UserEvent> remembered() {
         forgetOld();
         if (bytes == 0) {
@@ -133,7 +134,9 @@ public final class UserEvents {
         return List.copyOf(all);
     }
 
-    /** A sum of hashes of what is remembered: equal for nodes that remember the same, and hardly ever otherwise. */
+    /**
+     * Returns the sum of the remembered events' hashes. Nodes that remember different events hardly ever have the same.
+     */
     public long sum() {
         forgetOld();
         return sum;

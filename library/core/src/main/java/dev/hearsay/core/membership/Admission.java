@@ -5,30 +5,30 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may become a member, beyond what the protocol itself demands. Asked during a turn: it must be quick, and must not
- * call the node.
+ * Decides who may become a member, beyond the rules of the protocol. The methods are called during a turn, so they must
+ * be quick and must not call the node.
  */
 public interface Admission {
-    /** Everybody may, from anywhere. */
+    /** Admits any member from any address. */
     Admission ANYBODY = new Admission() {};
 
     /**
-     * Why this claim to be alive is not believed (memberlist {@code AliveDelegate}); null if it is. Asked about members
-     * that are new, and about known ones that come back or have changed; never about this node.
+     * Returns why this claim to be alive is refused, or null to accept it (memberlist {@code AliveDelegate}). Called
+     * for new members and for known ones that come back or change, never for this node.
      */
     default @Nullable String refuse(Claim claim) {
         return null;
     }
 
     /**
-     * Why the members that the other side of a join knows are not merged with ours (memberlist {@code MergeDelegate});
-     * null if they are.
+     * Returns why the member list of a join's other side is refused, or null to merge it (memberlist
+     * {@code MergeDelegate}).
      */
     default @Nullable String refuseMerge(List<Claim> claims) {
         return null;
     }
 
-    /** Whether this node may send something there only because a packet says so (memberlist {@code CIDRsAllowed}). */
+    /** Returns whether this node may send to an address that a packet names (memberlist {@code CIDRsAllowed}). */
     default boolean reaches(Address address) {
         return true;
     }

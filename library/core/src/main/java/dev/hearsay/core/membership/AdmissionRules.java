@@ -6,17 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules for members that a node's settings hold: where they may live and what they may be called. Perhaps an
- * application's vetoes follow; they are asked only about what the rules let pass.
+ * The configured rules for members' addresses and names. An application's vetoes may follow, and see only what the
+ * rules let pass.
  *
  * <p>The allow-list is about the addresses that members announce, as in memberlist; it filters no packets. Beyond
- * memberlist, nothing is sent to an address outside of it only because a packet says so. Immutable.
+ * memberlist, a packet cannot make this node send to an address outside the list. Immutable.
  */
 public final class AdmissionRules implements Admission {
     /** Most characters of a name that is validated (Serf {@code MaxNodeNameLength}). */
     public static final int MAX_NAME_LENGTH = 128;
 
-    /** No rules: everybody may, from anywhere. */
+    /** Admits any member from any address. */
     public static final AdmissionRules NONE = new AdmissionRules(null, false);
 
     private final @Nullable AllowList allowed;
@@ -40,13 +40,13 @@ public final class AdmissionRules implements Admission {
         this.next = next;
     }
 
-    /** These rules, and after them others. */
+    /** Returns these rules, followed by others. */
     public AdmissionRules followedBy(Admission others) {
         return new AdmissionRules(allowed, validateNames, others);
     }
 
     /**
-     * Checks that the node itself keeps its rules: the others, who have the same, would never list it.
+     * Checks that this node obeys its own rules. Other members with the same rules would otherwise never list it.
      *
      * @throws IllegalArgumentException naming the setting, the value and the rule
      */
@@ -58,9 +58,8 @@ public final class AdmissionRules implements Admission {
                     + ", the one it listens on or advertises");
         }
         if (validateNames && !valid(self.name())) {
-            throw new IllegalArgumentException(
-                    "name '" + self.name() + "' breaks the rule for names, which are validated: "
-                            + "must consist of 1 to " + MAX_NAME_LENGTH + " of A-Z, a-z, 0-9, '-' and '.'");
+            throw new IllegalArgumentException("name '" + self.name() + "' is refused because names are validated: it "
+                    + "must consist of 1 to " + MAX_NAME_LENGTH + " of A-Z, a-z, 0-9, '-' and '.'");
         }
     }
 
@@ -71,8 +70,8 @@ public final class AdmissionRules implements Admission {
     }
 
     /**
-     * Besides what follows these rules: a join that brings nobody who may be a member is refused, so that a newcomer with
-     * a bad name or address hears why. In a larger cluster each member counts for itself.
+     * Refuses a join in which every live member breaks the rules, so that a newcomer with a bad name or address hears
+     * why. Otherwise the following rules decide, and members are checked one by one.
      */
     @Override
     public @Nullable String refuseMerge(List<Claim> claims) {
@@ -94,7 +93,10 @@ public final class AdmissionRules implements Admission {
         return (allowed == null || allowed.contains(address)) && next.reaches(address);
     }
 
-    /** The reason goes to strangers: it says what of theirs is wrong, and not what would be right. */
+    /**
+     * Returns the rule that a claim breaks, or null. The text goes to strangers, so it does not reveal the allowed
+     * networks.
+     */
     private @Nullable String broken(Claim claim) {
         if (validateNames && !valid(claim.node())) {
             return "the name '" + printable(claim.node()) + "' must consist of 1 to " + MAX_NAME_LENGTH
@@ -107,7 +109,7 @@ public final class AdmissionRules implements Admission {
         return null;
     }
 
-    /** A stranger chose the name, and a person will read it in a log. */
+    /** Masks control characters, because a stranger chose the name and it will appear in a log. */
     private static String printable(String name) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < name.length(); i++) {

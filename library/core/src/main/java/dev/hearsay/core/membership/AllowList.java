@@ -37,7 +37,7 @@ public final class AllowList {
         return new AllowList(List.copyOf(prefixes));
     }
 
-    /** Whether the address lies in one of the networks; its port does not matter. */
+    /** Returns whether the address lies in one of the networks; its port does not matter. */
     public boolean contains(Address address) {
         for (Prefix prefix : prefixes) {
             if (address.sharesPrefix(prefix.network, prefix.bits)) {
@@ -90,7 +90,7 @@ public final class AllowList {
         return new IllegalArgumentException("network '" + text + "' is not allowed: " + rule);
     }
 
-    /** The prefixes as they were written, with commas between them. */
+    /** Returns the prefixes as they were written, with commas between them. */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -1,8 +1,8 @@
 package dev.hearsay.core.membership;
 
 /**
- * A number that halves with each half-life, as the penalties of RFC 2439 do (section 4.2); between two of these moments it
- * falls in a straight line, so that integers suffice and every machine gets the same.
+ * A number that halves with each half-life, like the penalties of RFC 2439 (section 4.2). Within a half-life it falls
+ * linearly, so integers suffice and every machine computes the same value.
  */
 final class DecayingSum {
     private final long halfLifeNanos;
@@ -16,18 +16,18 @@ final class DecayingSum {
         this.ceiling = ceiling;
     }
 
-    /** Adds to what is left of it now. */
+    /** Adds to the decayed value. */
     void add(long amount, long now) {
         value = Math.min(ceiling, value(now) + amount);
         at = now;
     }
 
-    /** Takes back what was added last, or as much as there is. */
+    /** Takes back an amount that was added last, but not below 0. */
     void takeBack(long amount) {
         value = Math.max(0, value - amount);
     }
 
-    /** What is left of it now. */
+    /** Returns the decayed value. */
     long value(long now) {
         long elapsed = now - at;
         long halvings = elapsed / halfLifeNanos;

@@ -6,8 +6,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members in one array, and where each stands in another, hashed by name: the table of a node in production. A member
- * costs 14 to 24 bytes besides its own record.
+ * The member table of a node in production: an array of members, and a hash table from names to their positions. A
+ * member costs 14 to 24 bytes besides its own record.
  */
 public final class DenseMemberTable extends ZonedMemberTable {
     private static final int FIRST_CAPACITY = 8;
@@ -23,19 +23,19 @@ public final class DenseMemberTable extends ZonedMemberTable {
      */
     private int[] addresses = new int[FIRST_CAPACITY];
 
-    /** Linear probing: the place in the order of the member whose name hashes here, or to one of the slots before. */
+    /** A hash table with linear probing. Each slot holds a member's position in {@link #order}, or {@link #FREE}. */
     private int[] slots = free(FIRST_CAPACITY * 2);
 
-    /** An empty table for names that nobody chose to do harm. */
+    /** Creates an empty table without a secret seed, for trusted names. */
     public DenseMemberTable() {
         this(0);
     }
 
     /**
-     * An empty table.
+     * Creates an empty table.
      *
-     * @param seed a secret: whoever knows it could invent names that all hash to one slot, and so make each lookup as
-     *     expensive as the table is long. It has no influence on what the table does.
+     * @param seed a secret. An attacker who knows it could invent names that all hash to one slot, and so turn each
+     *     lookup into a scan. It does not affect the table's behaviour
      */
     public DenseMemberTable(long seed) {
         this.seed = seed;
@@ -114,7 +114,7 @@ public final class DenseMemberTable extends ZonedMemberTable {
         addresses[place] = member.address().hashCode();
     }
 
-    /** The slot in which the name's place stands or, if it is unknown, would stand. */
+    /** Returns the slot of a name, or the free slot where it would go. */
     private int slotOf(String name) {
         int slot = home(name);
         for (int place = slots[slot]; place != FREE; place = slots[slot]) {
@@ -127,7 +127,7 @@ public final class DenseMemberTable extends ZonedMemberTable {
         return slot;
     }
 
-    /** Frees a slot, and moves up those behind it that would otherwise not be found any more. */
+    /** Frees a slot, and moves up later entries that a search would otherwise miss. */
     private void release(int released) {
         int hole = released;
         for (int slot = after(hole); slots[slot] != FREE; slot = after(slot)) {

@@ -10,53 +10,57 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose word to doubt: members that keep failing and coming back, after the route flap damping of RFC 2439, and accusers
- * that are mostly wrong ({@link Reputation}).
+ * Damps members that keep failing and coming back, after the route flap damping of RFC 2439. It also keeps the
+ * {@link Reputation} of accusers.
  *
  * <pre>
  *   came back from the dead                                + {@value #RETURNED}
  *   refuted a suspicion that two or more shared            + {@value #REFUTED}
- *   refuted a suspicion of one, after others' of late      + {@value #REFUTED_ONE}
+ *   refuted a lone accuser, soon after another one         + {@value #REFUTED_ONE}
  *   penalty                                                halves each flapHalfLife
  *   damped                                                 at a flap that leaves the penalty at flapThreshold or more
  *   shown again                                            flapMaxHold after its last flap, if it answers,
  *                                                          or once the penalty has faded to flapReuse
  * </pre>
  *
- * Late in its hold a member is probed as often as any other, so one that goes on flapping stays out. The penalty outlasts the hold:
- * a member that relapses is damped at once.
+ * <p>Late in its hold a member is probed as often as any other, so one that goes on flapping stays out. The penalty
+ * outlasts the hold: a member that relapses is damped at once.
  *
- * <p>A restart costs nothing, and ends the hold. The process is another if its incarnation is far ahead ({@link Incarnation#RESTARTED_AHEAD}),
- * or if it says that it has joined: Serf's agents count on from what the cluster remembers of them, but send a join intent.
+ * <p>A restart costs nothing, and ends the hold. A new process is recognized by an incarnation that is far ahead
+ * ({@link Incarnation#RESTARTED_AHEAD}), or by its join intent. Serf's agents show only the latter, as they continue
+ * from the incarnation that the cluster remembers.
  *
- * <p>Nothing counts that a single accuser has brought about, so that a bad accuser cannot have anybody damped. And nobody is
- * damped whose penalty is below {@value #AVERAGES} times the others' average: when many flap, the fault is the network's.
- * Being damped is this node's view alone and tells others nothing. So two nodes may disagree for a while on whether a member is there,
- * and a node that has just joined remembers no flaps. In return, nodes that damp and nodes that do not have nothing to argue about.
+ * <p>Flaps that only one accuser has caused do not count, so a bad accuser cannot get anybody damped. Nobody is damped
+ * whose penalty is below {@value #AVERAGES} times the others' average: when many flap, the fault is the network's.
+ * Being damped is a local view, which is not gossiped. So two nodes may disagree for a while on whether a member is
+ * there, and a node that has just joined remembers no flaps. In return, nodes that damp and nodes that do not never
+ * contradict each other.
  *
  * <p>Bounded: one entry a member, {@value #ACCUSERS} accusers in each.
  */
 final class FlapDamping {
-    /** The penalty for coming back without a restart, in thousandths of a flap. */
+    /** The penalty for coming back without a restart: one flap, in thousandths. */
     static final int RETURNED = 1000;
 
-    /** The penalty for refuting a suspicion that several shared. */
+    /** The penalty for refuting a suspicion that several members shared. A guess. */
     static final int REFUTED = 250;
 
-    /** The penalty for refuting a suspicion that nobody shared, though others have had their own lately. */
+    /** The penalty for refuting a lone accuser, if another member has accused it lately. A guess. */
     static final int REFUTED_ONE = 125;
 
-    /** Of the accusers of one member, so many are remembered. */
+    /** How many accusers of a member are remembered. */
     static final int ACCUSERS = 4;
 
-    /** A member is damped only if its penalty is so many times the others' average. */
+    /** A member is damped only if its penalty is this many times the others' average. A guess. */
     static final int AVERAGES = 4;
 
-    /** The highest penalty takes at least so many half-lives to fade to flapReuse. */
-    private static final int LEAST_HALVINGS = 5;
+    /** The highest penalty takes at least this many half-lives to fade to flapReuse. */
+    private static final int MIN_HALVINGS = 5;
 
-    /** No sum of penalties comes near it, and a thousand times it can still be held. */
-    private static final long MOST = 1L << 50;
+    /**
+     * The ceiling of {@link #total}. No real sum comes near it, and a thousand times as much still fits into a long.
+     */
+    private static final long MAX_TOTAL = 1L << 50;
 
     private final Config config;
     private final long ceiling;
@@ -64,7 +68,7 @@ final class FlapDamping {
     private final Map<String, Flapper> flappers = new LinkedHashMap<>();
     private final Set<String> damped = new LinkedHashSet<>();
 
-    /** The penalties of all together: they fade alike. Of members forgotten since, it keeps what was left. */
+    /** The sum of all penalties, which decays as they do. It still includes those of forgotten members. */
     private final DecayingSum total;
 
     /** What is known against one member. */
@@ -76,7 +80,9 @@ final class FlapDamping {
         /** Who raised or shared the last suspicion, until it is refuted. */
         final List<String> suspicion = new ArrayList<>(ACCUSERS);
 
-        /** What its last flap has cost, and whom it proved wrong: taken back if it was a restart. */
+        /**
+         * The penalty for its last flap, and the accuser that this proved wrong. Both are undone if it was a restart.
+         */
         int lastPenalty;
 
         @Nullable String lastWrong;
@@ -84,10 +90,10 @@ final class FlapDamping {
         /** When it last came back from the dead, or was punished. */
         long lastFlap;
 
-        /** Whether it has joined anew, and is not back yet. */
+        /** Whether its join intent has arrived ahead of the news that it is back. */
         boolean joined;
 
-        /** Whether more than one accuser has spoken within a half-life. */
+        /** Returns whether more than one member has accused it within a half-life. */
         boolean shared(long now) {
             accusers.values().removeIf(at -> now - at > config.flapHalfLifeNanos());
             return accusers.size() > 1;
@@ -100,7 +106,9 @@ final class FlapDamping {
             lastFlap = now;
         }
 
-        /** Whether this is the first that is heard of another process; then nothing is held against the member. */
+        /**
+         * Returns whether this is the first news of a new process, which clears the last suspicion without a penalty.
+         */
         boolean begins(boolean restarted) {
             boolean another = restarted || joined;
             joined = false;
@@ -117,25 +125,25 @@ final class FlapDamping {
         this.config = config;
         this.ceiling = ceiling(config);
         this.reputation = new Reputation(config);
-        this.total = new DecayingSum(config.flapHalfLifeNanos(), MOST);
+        this.total = new DecayingSum(config.flapHalfLifeNanos(), MAX_TOTAL);
     }
 
-    /** The highest penalty. It lasts for flapMaxHold, and is at least flapThreshold. */
+    /** Returns the highest penalty. It lasts for flapMaxHold, and is at least flapThreshold. */
     private static long ceiling(Config config) {
         long halvings = Math.min(30, config.flapMaxHoldNanos() / Math.max(1, config.flapHalfLifeNanos()));
-        return Math.max(config.flapThreshold(), (long) config.flapReuse() << Math.max(LEAST_HALVINGS, halvings));
+        return Math.max(config.flapThreshold(), (long) config.flapReuse() << Math.max(MIN_HALVINGS, halvings));
     }
 
     private boolean off() {
         return config.flapThreshold() == 0;
     }
 
-    /** Whether that member's accusations count, as far as its record goes. */
+    /** Returns whether that member's record lets its accusations count. */
     boolean credible(String accuser, long now) {
         return off() || reputation.credible(accuser, now);
     }
 
-    /** Somebody whose accusations count accuses the member. */
+    /** Records a credible accusation. */
     void accused(String member, String accuser, long now) {
         if (off()) {
             return;
@@ -151,7 +159,7 @@ final class FlapDamping {
         }
     }
 
-    /** The member was given up. If several accused it, they were right, as far as one can tell. */
+    /** Credits the accusers of a member that was given up, if there were several. */
     void givenUp(String member, long now) {
         Flapper flapper = flappers.get(member);
         if (flapper != null && flapper.suspicion.size() > 1) {
@@ -159,7 +167,7 @@ final class FlapDamping {
         }
     }
 
-    /** The member has refuted a suspicion. A sole accuser was wrong; several must have seen something. */
+    /** Records a refutation. A lone accuser counts as wrong; several count as a flap of the member. */
     void refuted(String member, long now) {
         Flapper flapper = flappers.get(member);
         if (flapper == null || flapper.begins(false)) {
@@ -181,7 +189,7 @@ final class FlapDamping {
         flapper.suspicion.clear();
     }
 
-    /** The member is back from the dead, or from having left, under that incarnation. */
+    /** Records that a member which had failed or left is back under that incarnation. */
     void returned(Member gone, long incarnation, long now) {
         String member = gone.name();
         Flapper flapper = flappers.get(member);
@@ -199,7 +207,10 @@ final class FlapDamping {
         return known.claimed() == MemberState.LEFT || Incarnation.restarted(known.incarnation(), incarnation);
     }
 
-    /** The member says that it has joined. That it is back is mostly heard before, but may come later. */
+    /**
+     * Handles a join intent, which shows that the member's return is a restart. The intent usually follows the return,
+     * but may precede it.
+     */
     void joined(Member member) {
         Flapper flapper = flappers.get(member.name());
         if (flapper == null) {
@@ -218,7 +229,7 @@ final class FlapDamping {
         }
     }
 
-    /** Decides whether a member that has spoken under a new incarnation is damped from here on. */
+    /** Decides whether a member that has announced a new incarnation is damped from here on. */
     boolean judge(Member known, long incarnation, int live, long now) {
         if (restarted(known, incarnation)) {
             damped.remove(known.name());
@@ -239,7 +250,7 @@ final class FlapDamping {
         return own >= config.flapThreshold() && own * Math.max(1, live - 2) >= AVERAGES * others;
     }
 
-    /** Those that are damped now. */
+    /** Returns the damped members. */
     List<Member> damped(MemberTable table) {
         if (damped.isEmpty()) {
             return List.of();
@@ -263,13 +274,16 @@ final class FlapDamping {
         return due && damped.remove(member.name());
     }
 
-    /** Whether a damped member is probed. Each accusation costs the cluster gossip, so the first third of a hold has none. */
+    /**
+     * Returns whether a damped member is probed. Each accusation costs the cluster gossip, so the first third of a hold
+     * has no probes.
+     */
     boolean onProbation(Member member, long now) {
         Flapper flapper = flappers.get(member.name());
         return member.claimed().live() && (flapper == null || now - flapper.lastFlap >= config.flapMaxHoldNanos() / 3);
     }
 
-    /** Forgets of whom nothing worth knowing is left. */
+    /** Forgets members whose penalties and accusations have faded. */
     void sweep(long now) {
         flappers.values()
                 .removeIf(flapper -> !flapper.shared(now)
@@ -279,7 +293,7 @@ final class FlapDamping {
         reputation.sweep(now);
     }
 
-    /** The member is known no more. */
+    /** Forgets a member. */
     void forgotten(String member) {
         flappers.remove(member);
         reputation.forgotten(member);

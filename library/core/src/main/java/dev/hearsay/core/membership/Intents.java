@@ -26,7 +26,7 @@ public final class Intents {
     /** Most intents kept for members that are not known yet; the oldest makes room (Serf keeps any number for 5 min). */
     public static final int MAX_WAITING = 1024;
 
-    /** In place of the incarnation of an intent that names none. No member has it. */
+    /** Stands for the incarnation of an intent that names none. No member has this one. */
     public static final long UNBOUND = 0;
 
     private final NodeContext node;
@@ -46,7 +46,7 @@ public final class Intents {
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
     private record Waiting(long time, long leaver) {}
 
-    /** The newest intents of some members, and who of them has left. */
+    /** The newest intents of some members, and which of them have left. */
     public record Known(List<StatusTime> times, List<String> left) {}
 
     /**
@@ -67,35 +67,37 @@ public final class Intents {
         return clock.time();
     }
 
-    /** Goes on after that time, which this node has reached before its process ended. */
+    /** Continues after the time that an earlier process of this node had reached. */
     public void restore(long time) {
         clock.witness(time);
     }
 
-    /** Somebody means to leave, or is wished gone. New intents are repeated. */
+    /** Handles a leave intent from a member or an operator, and repeats it if it is new. */
     public void onLeave(Message.LeaveIntent intent, long incarnation, Membership membership, long now, Outbox out) {
         if (acceptLeave(intent, incarnation, membership, now, out)) {
             tellLeave(intent, incarnation);
         }
     }
 
-    /** Somebody means to be here. New intents are repeated. */
+    /** Handles a join intent, and repeats it if it is new. */
     public void onJoin(Message.JoinIntent intent, Membership membership, Outbox out) {
         if (acceptJoin(intent, membership, out)) {
             tell(intent.node(), intent);
         }
     }
 
-    /** Says that this node leaves its address. For itself it stays; {@link #announceJoin} follows. */
+    /**
+     * Announces that this node leaves its address, without marking it in its own table. {@link #announceJoin} follows.
+     */
     public void announceMove(String self) {
         long time = clock.tick();
         statusTimes.put(self, time);
         tellLeave(new Message.LeaveIntent(time, self, false), incarnation(self));
-        // Who learns by an exchange that it has left remembers it one later than it was said (merge, below).
+        // A member that learns of the leave from an exchange stores a time one higher (see merge).
         clock.tick();
     }
 
-    /** Says that this node means to stay, under a newer time than anything it is remembered for. */
+    /** Announces that this node stays, with a time later than any of its earlier intents. */
     public void announceJoin(String self) {
         long time = clock.tick();
         statusTimes.put(self, time);
@@ -107,7 +109,7 @@ public final class Intents {
         boolean known = table.find(node) != null;
         long incarnation = incarnation(node);
         long time = clock.tick();
-        // Who learned by an exchange that it has left remembers it one later than it was said (merge, below).
+        // A member that learned of the leave from an exchange has stored a time one higher (see merge).
         Message.LeaveIntent intent = new Message.LeaveIntent(prune ? clock.tick() : time, node, prune);
         acceptLeave(intent, incarnation, membership, now, out);
         tellLeave(intent, incarnation);
@@ -129,7 +131,7 @@ public final class Intents {
         }
     }
 
-    /** What there is to say about the intents of these members. Members without one are left out. */
+    /** Returns the intents of the selected members. Members without one are left out. */
     public Known known(Predicate<Member> about) {
         List<StatusTime> times = new ArrayList<>();
         List<String> left = new ArrayList<>();
@@ -150,8 +152,9 @@ public final class Intents {
     }
 
     /**
-     * Takes over the other side's half. Members that left come first, if known as leave intents one later than their status, so that they win over the joins that follow
-     * (Serf {@code MergeRemoteState}). Nothing of this is repeated: the exchange itself reaches everybody in time.
+     * Merges Serf's half of a push/pull. Members that left come first, as leave intents one later than their status
+     * time, so that they win over the joins that follow (Serf {@code MergeRemoteState}). Nothing is repeated, because
+     * the exchanges reach everybody in time.
      */
     public void merge(SerfState remote, List<Claim> claims, Membership membership, long now, Outbox out) {
         hear(remote.time());
@@ -185,7 +188,7 @@ public final class Intents {
         String self = membership.self().name();
         long remembered = times.getOrDefault(self, 0L);
         if (!membership.leaving() && remembered > statusTimes.getOrDefault(self, 0L) && clock.witness(remembered)) {
-            // They remember what this name meant before this node began: say what it means now.
+            // Others remember an intent of an earlier process with this name, so override it.
             announceJoin(self);
         }
         for (StatusTime status : remote.statusTimes()) {
@@ -195,7 +198,7 @@ public final class Intents {
         }
     }
 
-    /** Another node's clock. */
+    /** Witnesses another node's clock. */
     public void hear(long time) {
         clock.witnessClock(time);
     }
@@ -211,13 +214,13 @@ public final class Intents {
         }
     }
 
-    /** Returns whether this incarnation of the member means to leave. */
+    /** Returns returns whether this incarnation of the member means to leave. */
     boolean leaving(String node, long incarnation) {
         Long leaver = leavers.get(node);
         return leaver != null && !Incarnation.newer(incarnation, leaver);
     }
 
-    /** The member is known no more. */
+    /** Forgets a member. */
     void forgotten(String node) {
         statusTimes.remove(node);
         leavers.remove(node);
@@ -234,7 +237,8 @@ public final class Intents {
         }
         long newest = statusTimes.getOrDefault(member.name(), 0L);
         if (node.isSelf(member) && !membership.leaving() && intent.time() >= newest) {
-            // Not ours, or from before a restart. At the time of our own join it would win wherever it came first.
+            // This node did not send it, or an earlier process did. With the time of our join, it would win wherever it
+            // arrived first.
             announceJoin(member.name());
             return false;
         }
@@ -259,14 +263,14 @@ public final class Intents {
         // A node that has left is asked to forget many, and may be told to forget itself: it stays in its table.
         if (intent.prune() && after != null && !after.claimed().live() && !node.isSelf(after)) {
             membership.forget(after, out);
-            // An older intent that is still on its way would else look new, and take this one's place while it spreads.
+            // An older intent that is still in transit would otherwise look new, and replace this one while it spreads.
             keepWaiting(after.name(), new Waiting(intent.time(), UNBOUND));
         }
         return true;
     }
 
     private boolean acceptJoin(Message.JoinIntent intent, Membership membership, Outbox out) {
-        // Nearly all intents have been heard before; whoever has a status time is in the table.
+        // Nearly all intents are repeats. A member with a status time is in the table, so this needs no lookup there.
         if (!clock.witness(intent.time()) || intent.time() <= statusTimes.getOrDefault(intent.node(), 0L)) {
             return false;
         }

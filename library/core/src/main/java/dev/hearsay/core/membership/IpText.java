@@ -2,25 +2,24 @@ package dev.hearsay.core.membership;
 
 import org.jspecify.annotations.Nullable;
 
-/**
- * IP addresses as people write them, without the JDK's parser: that one looks names up, and is none of the core's. Any thread.
- */
+/** Parses and formats IP addresses. The JDK's parser may look names up, so the core cannot use it. Thread-safe. */
 public final class IpText {
     private static final int GROUPS = 8;
 
     private IpText() {}
 
     /**
-     * The 4 or 16 bytes of an address: {@code 10.0.0.1}, {@code fd00::1}, {@code ::ffff:10.0.0.1}. Null if it is none. A
-     * leading zero in IPv4 is refused, as in Go, because some take such a number for octal; so is a zone.
+     * Parses an address such as {@code 10.0.0.1}, {@code fd00::1} or {@code ::ffff:10.0.0.1} into 4 or 16 bytes; null
+     * if it is invalid. Zones are refused. So are leading zeros in IPv4, as in Go, because some programs read them as
+     * octal.
      */
     public static byte @Nullable [] parse(String text) {
         return text.indexOf(':') < 0 ? parse4(text) : parse6(text);
     }
 
     /**
-     * The address as text, after RFC 5952: IPv4 with dots, also if it is mapped to IPv6 (as Go writes it); in IPv6 {@code ::}
-     * for the longest run of two or more groups of zeros, and for the first of equal ones.
+     * Formats an address after RFC 5952. IPv4 has dots, even if it is mapped to IPv6 (as in Go). In IPv6, {@code ::}
+     * replaces the first longest run of two or more zero groups.
      *
      * @param ip 4 or 16 bytes, in network order
      */
@@ -42,7 +41,7 @@ public final class IpText {
         return longest == 1 ? groups(ip, 0, GROUPS) : groups(ip, 0, gap) + "::" + groups(ip, gap + longest, GROUPS);
     }
 
-    /** The same, but with every group of an IPv6 address. */
+    /** Formats an address with every IPv6 group written out. */
     static String inFull(byte[] ip) {
         return ip.length == 4 || isMapped(ip) ? text(ip) : groups(ip, 0, GROUPS);
     }
@@ -59,7 +58,7 @@ public final class IpText {
         return (ip[2 * index] & 0xFF) << 8 | (ip[2 * index + 1] & 0xFF);
     }
 
-    /** Whether the text is a decimal number from 0 to that one, without leading zeros. */
+    /** Returns whether the text is a decimal number from 0 to that one, without leading zeros. */
     static boolean isNumber(String text, int most) {
         int value = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -72,7 +71,7 @@ public final class IpText {
         return !text.isEmpty() && value <= most;
     }
 
-    /** Whether those 16 bytes are an IPv4-mapped address. */
+    /** Returns whether those 16 bytes are an IPv4-mapped address. */
     static boolean isMapped(byte[] ip) {
         for (int i = 0; i < 12; i++) {
             if (ip[i] != (i < 10 ? 0 : -1)) {
@@ -96,7 +95,7 @@ public final class IpText {
         return ip;
     }
 
-    /** Groups before and after the one {@code ::} that stands for at least one group of zeros. */
+    /** Parses IPv6, in which one {@code ::} may stand for one or more zero groups. */
     private static byte @Nullable [] parse6(String text) {
         byte[] ip = new byte[2 * GROUPS];
         int gap = text.indexOf("::");
@@ -117,7 +116,10 @@ public final class IpText {
         return ip;
     }
 
-    /** Writes groups separated by single colons, the last two perhaps as IPv4; how many, or negative if it is wrong. */
+    /**
+     * Parses groups between single colons, the last two perhaps as IPv4. Returns their number; negative if they are
+     * invalid.
+     */
     private static int groups(String text, byte[] target, int first) {
         int colon = text.indexOf(':');
         String group = colon < 0 ? text : text.substring(0, colon);
@@ -138,7 +140,7 @@ public final class IpText {
         return colon < 0 ? first + 1 : groups(text.substring(colon + 1), target, first + 1);
     }
 
-    /** 1 to 4 hexadecimal digits; negative if it is anything else. */
+    /** Parses 1 to 4 hexadecimal digits; negative for anything else. */
     private static int hex(String text) {
         int value = text.isEmpty() || text.length() > 4 ? -1 : 0;
         for (int i = 0; i < text.length() && value >= 0; i++) {

@@ -14,7 +14,7 @@ public enum MemberState {
     /** It said goodbye. */
     LEFT;
 
-    /** Whether the member still takes part: alive or suspect. */
+    /** Returns whether the member still takes part: alive or suspect. */
     public boolean live() {
         return this == ALIVE || this == SUSPECT;
     }

@@ -22,18 +22,18 @@ public interface MemberTable {
     /** Number of members that failed: those at the indexes from {@link #live} on. */
     int failed();
 
-    /** The member at the index, 0 to {@code size() - 1}. */
+    /** Returns the member at the index, 0 to {@code size() - 1}. */
     Member at(int index);
 
-    /** The {@link SummedTable#hash} of the member at the index. A table may have it ready. */
+    /** Returns the {@link SummedTable#hash} of the member at the index. A table may have it ready. */
     default long hashAt(int index) {
         return SummedTable.hash(at(index));
     }
 
-    /** The member with that name, or null. */
+    /** Returns the member with that name, or null. */
     @Nullable Member find(String name);
 
-    /** The member at that address, dead ones included; of several, the first, so a live one before the gone. Null if there is none. */
+    /** Returns the first member at that address, so a live one before one that is gone; null if there is none. */
     @Nullable Member find(Address address);
 
     /** Adds a member, or replaces the one of the same name. */

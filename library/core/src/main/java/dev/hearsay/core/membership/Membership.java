@@ -14,11 +14,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Applies what is heard about members to what is known of them, defends this node against false rumors, and passes on
- * what was new (SWIM, section 4.2; memberlist's {@code aliveNode} and {@code mergeState}). What is said against members is for
- * {@link Suspicions}.
+ * what was new (SWIM, section 4.2; memberlist's {@code aliveNode} and {@code mergeState}). {@link Suspicions} handles
+ * accusations.
  *
- * <p>The rule is {@link Precedence}; this class adds what surrounds it: unknown members, this node itself, names claimed
- * twice, versions that cannot be true or have nothing in common with ours.
+ * <p>The rule is {@link Precedence}; this class adds what surrounds it: unknown members, this node itself, names
+ * claimed twice, impossible or incompatible versions.
  */
 public final class Membership {
     /**
@@ -38,7 +38,9 @@ public final class Membership {
     private final Restarts restarts;
 
     private Member self;
-    /** What this node was at its last address: whoever missed the farewell takes no other before it has heard this. */
+    /**
+     * This node's farewell from its last address. A member that missed it refuses the new address until it hears this.
+     */
     private @Nullable Claim former;
 
     private boolean leaving;
@@ -58,8 +60,8 @@ public final class Membership {
     }
 
     /**
-     * Enters this node as its own first member, and after it those that it knows already. If there are any, they know this
-     * node as well, and nothing is spread.
+     * Enters this node, and then the members that it already knows. If there are any, they know this node too, and
+     * nothing is spread.
      */
     public void start(List<Claim> known, long now, Outbox out) {
         self = alive(self.toAlive(), false, now);
@@ -80,35 +82,35 @@ public final class Membership {
         }
     }
 
-    /** This node. */
+    /** Returns this node as a member. */
     public Member self() {
         return self;
     }
 
     /**
-     * This node is young no more. A young one repeats arrivals only briefly, because whoever told it is telling the others
+     * Ends this node's youth. A young node repeats arrivals only briefly, because its informant is telling the others
      * too: when n nodes start at once, this saves most of their n^2 repetitions.
      */
     public void growUp() {
         young = false;
     }
 
-    /** What is held against members, from the accusation to the verdict. */
+    /** Returns the component that handles accusations. */
     public Suspicions suspicions() {
         return suspicions;
     }
 
-    /** Who has stopped and has time to come back. */
+    /** Returns the record of announced restarts. */
     public Restarts restarts() {
         return restarts;
     }
 
-    /** Whether this node has begun to leave: it defends itself no longer. */
+    /** Returns whether this node has begun to leave, and so no longer refutes accusations. */
     public boolean leaving() {
         return leaving;
     }
 
-    /** Everything known, one claim a member; before them that this node has left its former address, if it had one. */
+    /** Returns one claim for each member. If this node has moved, the farewell from its former address comes first. */
     public List<Claim> claims() {
         List<Claim> claims = new ArrayList<>(former == null ? List.of() : List.of(former));
         for (int i = 0; i < table.size(); i++) {
@@ -117,7 +119,7 @@ public final class Membership {
         return List.copyOf(claims);
     }
 
-    /** A member says, or somebody repeats, that it is there. */
+    /** Handles news that a member is alive. */
     public void onAlive(Message.Alive news, long now, Outbox out) {
         onAlive(news, true, now, out);
     }
@@ -139,12 +141,15 @@ public final class Membership {
         }
     }
 
-    /** Whether the holder of the name has stopped: another one, or the process before this one. */
+    /**
+     * Returns whether the name is free because its holder has announced a restart. For this node's own name, that is
+     * its previous process.
+     */
     private boolean freed(Member known, Message.Alive news) {
         return restarts.announced(node.isSelf(known) ? news.meta() : known.meta());
     }
 
-    /** Others still spread an older self of ours, or something we never said: outbid it. */
+    /** Outbids news about this node that it never sent, or that an earlier process sent. */
     private void aliveSelf(Message.Alive news) {
         boolean same = news.incarnation() == self.incarnation()
                 && news.meta().equals(self.meta())
@@ -176,7 +181,10 @@ public final class Membership {
         out.emit(new Event.MemberJoined(member));
     }
 
-    /** The gone are kept only so that late news cannot revive them: in a full table a newcomer is worth more. */
+    /**
+     * Forgets a member that is gone. Those are kept only so that late news cannot revive them, which matters less than
+     * a newcomer.
+     */
     private boolean makeRoom(Outbox out) {
         Member gone = Sampling.longestGone(table, node.random(), self);
         if (gone == null) {
@@ -220,9 +228,9 @@ public final class Membership {
     }
 
     /**
-     * A restart under a new address looks the same as a second process that took the name. So the holder is probed: if it
-     * answers, it keeps the name; if it does not, it will be given up, and the claim that has waited for that wins. A
-     * claim to this node's own name is answered by being there.
+     * Handles a claim to a live member's name from another address. A restart there looks the same as a second process
+     * that took the name, so the holder is probed. If it answers, it keeps the name. Otherwise it is given up, and the
+     * waiting claim wins. A claim to this node's own name needs no probe.
      */
     private void nameConflict(Member known, Message.Alive news, long now, Outbox out) {
         if (Incarnation.newer(known.incarnation(), news.incarnation())) {
@@ -230,7 +238,7 @@ public final class Membership {
             return;
         }
         counters.count(Counter.NAME_CONFLICTS);
-        // At the same incarnation it is no restart: that would be newer.
+        // A restart always has a newer incarnation.
         if (Incarnation.newer(news.incarnation(), known.incarnation())) {
             conflicts.claimed(news, now);
             if (!node.isSelf(known) && conflicts.worthProbing(known.name(), now)) {
@@ -242,7 +250,7 @@ public final class Membership {
         }
     }
 
-    /** The holder of that name is gone: whoever has claimed it meanwhile is the member from now on. */
+    /** Gives the name of a member that is gone to the claim that has waited for it, if any. */
     void passOnName(String name, long now, Outbox out) {
         Message.Alive claimant = conflicts.take(name, now);
         if (claimant != null) {
@@ -298,7 +306,9 @@ public final class Membership {
         }
     }
 
-    /** Whether exactly this is believed already, as most of a push/pull is: settled with one lookup. */
+    /**
+     * Returns whether this node already believes exactly this. That settles most of a push/pull with one lookup each.
+     */
     private boolean believed(Claim claim) {
         Member known = table.find(claim.node());
         return known != null
@@ -331,7 +341,7 @@ public final class Membership {
         out.emit(new Event.MemberUpdated(self));
     }
 
-    /** From now on this node no longer contradicts those who call it gone. */
+    /** Stops refuting the news that this node is gone. */
     public void beginLeave() {
         leaving = true;
     }
@@ -343,7 +353,7 @@ public final class Membership {
         out.emit(new Event.MemberLeft(self));
     }
 
-    /** Has the others regard this node as one that has left, while it stays for itself what it is. */
+    /** Tells the others that this node has left, without changing its own table. */
     public void spreadGoodbye() {
         rumors.spread(new Message.Dead(self.name(), self.incarnation(), self.name()));
     }
@@ -355,7 +365,7 @@ public final class Membership {
         out.emit(mark ? new Event.MemberLeaving(marked) : new Event.MemberUpdated(marked));
     }
 
-    /** A failed member counts as left from now on. */
+    /** Marks a failed member as left. */
     void markLeft(Member member, long now, Outbox out) {
         replace(member, member.become(MemberState.LEFT, member.incarnation(), now), self.name(), out);
     }
@@ -375,7 +385,7 @@ public final class Membership {
         if (leaving) {
             counters.count(Counter.NEWS_STALE);
         } else if (Incarnation.newer(self.incarnation(), accusedIncarnation)) {
-            // Refuted before, but the accusation still travels: so must the refutation.
+            // It was refuted before, but the accusation is still travelling, so the refutation must too.
             counters.count(Counter.NEWS_STALE);
             rumors.spread(self.toAlive());
         } else {
@@ -391,7 +401,7 @@ public final class Membership {
         rumors.spread(self.toAlive());
     }
 
-    /** What this node takes the member for has changed; {@code by} is who accused it, where somebody did. The application is told. */
+    /** Stores a changed member, and tells the application. {@code by} names the accuser, if there is one. */
     void replace(Member before, Member after, String by, Outbox out) {
         become(after);
         boolean wasLive = before.state().live();

@@ -7,17 +7,18 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.Sizes;
 
 /**
- * What all components of one node share. A component's constructor takes this, and besides only what is particular to it.
+ * What all components of one node share. A component's constructor takes this, plus only what is specific to it.
  *
  * @param name of this node
  * @param config how the node behaves
- * @param table whom the node knows, itself included
+ * @param table the known members, including this node
  * @param sizes what messages cost on the wire
  * @param peers what members can do beyond memberlist
  * @param admission who may become a member
  * @param health how much the node trusts its own judgement
  * @param counters what the node counts
- * @param random the numbers that components draw from in turn; whoever must not disturb the others is given its own, by {@link #with}
+ * @param random the generator that components share. One that must not disturb the others' draws gets its own, through
+ *     {@link #with}
  */
 public record NodeContext(
         String name,
@@ -30,17 +31,20 @@ public record NodeContext(
         Counters counters,
         Prng random) {
 
-    /** The same for a component that draws from random numbers of its own. */
+    /** Returns a copy for a component with a random generator of its own. */
     public NodeContext with(Prng own) {
         return new NodeContext(name, config, table, sizes, peers, admission, health, counters, own);
     }
 
-    /** Whether the member is this node. */
+    /** Returns whether the member is this node. */
     public boolean isSelf(Member member) {
         return member.name().equals(name);
     }
 
-    /** Longest message that fits into a packet beside the smallest of others: bytes, with the layers there are at this moment. */
+    /**
+     * Returns the length of the longest message that fits into a compound packet, with the present label and
+     * encryption.
+     */
     public int longestPart() {
         return config.packetBytes() - sizes.packetOverhead() - sizes.perCompound() - sizes.perPart();
     }

@@ -8,7 +8,7 @@ import dev.hearsay.core.Bytes;
  */
 @FunctionalInterface
 public interface Peers {
-    /** Nobody can do anything beyond memberlist. */
+    /** Members without any ability beyond memberlist's. */
     Peers PLAIN = (member, ability) -> false;
 
     /** Something that both sides must be able to do before it is used between them. */
@@ -25,12 +25,12 @@ public interface Peers {
         COMPACT_ACKS
     }
 
-    /** Whether the member has announced that it can do that. */
+    /** Returns whether the member has announced that it can do that. */
     boolean can(Member member, Ability ability);
 
     /**
-     * Within what time a member with that metadata will be back, in nanoseconds, which says that it stops; 0: it says no such
-     * thing. See {@link Restarts}.
+     * Returns within how many nanoseconds a member with that metadata will be back; 0 if it announces no restart. See
+     * {@link Restarts}.
      */
     default long restartNanos(Bytes meta) {
         return 0;

@@ -9,17 +9,17 @@ import org.jspecify.annotations.Nullable;
  * Claims to the names of live members from other addresses. The newest for each name is remembered for a while: if the
  * holder turns out to be gone, it was a restart elsewhere, and the name is the claimant's.
  *
- * <p>Whoever claims a name once a millisecond must neither fill the application's queue nor have the holder probed each
- * time. Bounded by the table: one entry a member.
+ * <p>A flood of claims must neither fill the application's queue nor cause a probe each. Bounded by the table: one
+ * entry a member.
  */
 final class PendingNameClaims {
-    /** For so long after an event about a name, further claims are only counted. */
+    /** For this long after an event about a name, further claims are only counted. A guess. */
     static final long QUIET_NANOS = 60_000_000_000L;
 
-    /** For so long after a probe of the holder, claims do not have it probed again. */
+    /** For this long after a probe of the holder, claims cause no further one. A guess. */
     static final long PROBED_NANOS = 5_000_000_000L;
 
-    /** For so long a claim waits for its holder to be given up: longer than the longest suspicion of 1,000 members. */
+    /** How long a claim waits for the holder to be given up: longer than the longest suspicion among 1,000 members. */
     static final long WAITING_NANOS = 120_000_000_000L;
 
     private static final long NEVER = Long.MIN_VALUE / 2;
@@ -45,7 +45,7 @@ final class PendingNameClaims {
         }
     }
 
-    /** Whether the application should hear of the claims to that name; then the next ones are kept quiet. */
+    /** Returns whether to tell the application of a claim to that name, and if so starts a quiet time. */
     boolean worthTelling(String name, long now) {
         Entry entry = entries.computeIfAbsent(name, any -> new Entry());
         if (now - entry.toldAt < QUIET_NANOS) {
@@ -55,7 +55,7 @@ final class PendingNameClaims {
         return true;
     }
 
-    /** Whether the holder of that name should be probed; then the next claims do not cause that. */
+    /** Returns whether to probe the holder of that name, and if so starts a time without probes. */
     boolean worthProbing(String name, long now) {
         Entry entry = entries.get(name);
         if (entry == null || now - entry.probedAt < PROBED_NANOS) {
@@ -65,7 +65,7 @@ final class PendingNameClaims {
         return true;
     }
 
-    /** The holder is gone: the claim that has waited for that, or null. */
+    /** Removes and returns the claim that has waited for the holder to go; null if there is none or it has expired. */
     Message.@Nullable Alive take(String name, long now) {
         Entry entry = entries.get(name);
         if (entry == null) {
@@ -76,7 +76,7 @@ final class PendingNameClaims {
         return claim != null && now - entry.claimedAt < WAITING_NANOS ? claim : null;
     }
 
-    /** The holder has said something newer than that: the claim is void. */
+    /** Drops the claim if the holder's new incarnation is at least as high. */
     void outbid(String name, long incarnation) {
         Entry entry = entries.get(name);
         Message.Alive claim = entry == null ? null : entry.claim;
@@ -85,7 +85,7 @@ final class PendingNameClaims {
         }
     }
 
-    /** The member is known no more. */
+    /** Forgets a member. */
     void forgotten(String name) {
         entries.remove(name);
     }

@@ -4,30 +4,29 @@ import dev.hearsay.core.Outbox;
 
 /** Forgets members that have failed or left long enough ago (Serf's reaper; memberlist itself never forgot those that left). */
 public final class Reaper {
-    /** So many of the gone are looked at each time; if there are more, the next time goes on with the others. */
+    /** How many gone members one call checks. The next call continues with the rest. */
     static final int LOOKS = 1_000;
 
     private final NodeContext node;
     private final MemberTable table;
     private final Membership membership;
 
-    /** The one looked at last; those behind it have been. */
+    /** The index that was checked last. The scan runs backwards. */
     private int last;
 
-    /** Makes a reaper; {@link #reap} does the work. */
     public Reaper(NodeContext node, Membership membership) {
         this.node = node;
         this.table = node.table();
         this.membership = membership;
     }
 
-    /** Forgets whoever is due. */
+    /** Forgets the members that are due. */
     public void reap(long now, Outbox out) {
         for (int looks = Math.min(LOOKS, table.size() - table.live()); looks > 0; looks--) {
             if (last <= table.live() || last > table.size()) {
                 last = table.size();
             }
-            // From behind: a member that is forgotten makes room for one from further behind, which has been looked at.
+            // Removing a member fills its place from further back, where the scan has already been.
             Member gone = table.at(--last);
             if (!node.isSelf(gone) && now - gone.since() > patience(gone.claimed())) {
                 membership.forget(gone, out);

@@ -7,20 +7,23 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How good each member is at accusing others. Who accused alone, and was refuted, was wrong; who accused a member that was
- * then given up was right. Whoever has been wrong about {@value #WRONG_ABOUT} different members, and not right more often,
- * is not believed until that has faded: a member with a bad network of its own otherwise has the whole cluster refute.
+ * Tracks how reliable each member's accusations are. A member with a bad network accuses everybody, and the whole
+ * cluster would have to refute.
  *
- * <p>Wrong about one member counts once: next to a member that flaps, an honest accuser is refuted again and again.
- * Bounded: one entry a member.
+ * <p>A lone accuser that is refuted was wrong. The accusers of a member that is given up were right. A member that has
+ * been wrong about {@value #WRONG_ABOUT} different members, and not right as often, is ignored until that has faded.
+ * Being wrong about the same member counts once, because an honest neighbour of a flapping member is refuted again and
+ * again.
+ *
+ * <p>Bounded: one entry a member.
  */
 final class Reputation {
-    /** Wrong about so many different members within about a half-life: it is not believed. */
+    /** An accuser is ignored once it is wrong about this many members within about a half-life. A guess. */
     static final int WRONG_ABOUT = 3;
 
     private static final int ONE = 1000;
 
-    /** Just below the sum, as the first has faded a little when the last is added. */
+    /** Slightly below the full sum, as the first mistake has faded a little when the last is added. */
     private static final int NOT_CREDIBLE = WRONG_ABOUT * ONE - ONE / 2;
 
     private final long halfLifeNanos;
@@ -42,7 +45,7 @@ final class Reputation {
         this.halfLifeNanos = Math.max(1, config.flapHalfLifeNanos());
     }
 
-    /** Whether what it says against others counts. */
+    /** Returns whether that member's accusations count. */
     boolean credible(String name, long now) {
         Accuser accuser = accusers.get(name);
         return accuser == null
@@ -50,7 +53,7 @@ final class Reputation {
                 || accuser.wrong.value(now) <= accuser.right.value(now);
     }
 
-    /** It alone accused the member, which then refuted. */
+    /** Records that it was the lone accuser of a member that refuted. */
     void wrong(String name, String accused, long now) {
         Accuser accuser = accusers.computeIfAbsent(name, any -> new Accuser(halfLifeNanos));
         if (accuser.wrong.value(now) < ONE / 2) {
@@ -65,7 +68,7 @@ final class Reputation {
         }
     }
 
-    /** It was right after all: the member had not refuted, but started anew. */
+    /** Undoes {@link #wrong}, because the member had restarted rather than refuted. */
     void notWrong(String name, String accused) {
         Accuser accuser = accusers.get(name);
         if (accuser != null && accuser.wrongAbout.remove(accused)) {
@@ -73,7 +76,7 @@ final class Reputation {
         }
     }
 
-    /** It accused a member that was then given up. Only members that have been wrong need that. */
+    /** Records that it accused a member that was then given up. This matters only for accusers that have been wrong. */
     void right(String name, long now) {
         Accuser accuser = accusers.get(name);
         if (accuser != null) {
@@ -81,12 +84,12 @@ final class Reputation {
         }
     }
 
-    /** Forgets members of whom nothing worth knowing is left. */
+    /** Forgets accusers whose mistakes have faded. */
     void sweep(long now) {
         accusers.values().removeIf(accuser -> accuser.wrong.value(now) < ONE / 8);
     }
 
-    /** The member is known no more. */
+    /** Forgets a member. */
     void forgotten(String name) {
         accusers.remove(name);
     }

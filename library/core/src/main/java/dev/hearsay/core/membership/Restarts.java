@@ -5,44 +5,44 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Members that have said that they stop and will be back soon: a graceful restart, as routers have it (BGP, RFC 4724).
+ * Tracks members that have announced that they stop and will be back soon, like a router's graceful restart (BGP, RFC
+ * 4724).
  *
  * <pre>
  *   the member                             others
  *     |--- alive, "back within 60 s" -----&gt;|   at once: it is not there, and nobody uses it
- *     stops                                |   nobody probes it, and nobody's word against it counts
+ *     stops                                |   nobody probes it, and accusations are ignored
  *     starts                               |
  *     |--- alive -------------------------&gt;|   in time: it has never failed, and nothing is held against it
- *                                          |   otherwise: it is probed again as anybody is, and fails
+ *                                          |   otherwise: it is probed like any other, and fails
  * </pre>
  *
- * <p>The announcement is a mark in the member's own metadata, under a new incarnation ({@link Peers#restartNanos}). So it spreads
- * as all news does, and whoever comes later has it from a push/pull. Members of Serf and memberlist, and older ones of ours, pass it
- * on without understanding it: they see other metadata, then a member that fails. They say so, and only to each other: here their
- * accusations are old news until the time is over, and then this node looks for itself.
+ * <p>The announcement is a mark in the member's own metadata, under a new incarnation ({@link Peers#restartNanos}). So
+ * it spreads like any news, and newcomers get it in a push/pull. Members of Serf, memberlist and earlier releases pass
+ * it on without understanding it. They see new metadata, and then a failure. This node ignores their accusations until
+ * the time is over, and then probes the member itself.
  *
- * <p>The new process takes the mark away by being there: its incarnation is higher, or becomes so when it hears of itself. It may
- * have another address, because the old one has given up the name.
+ * <p>The new process removes the mark by announcing itself: its incarnation is higher, or it raises it on hearing of
+ * its predecessor. It may have another address, because the old process has given up the name.
  */
 public final class Restarts {
     private final Peers peers;
 
-    /** Until when those are awaited that have announced it; at most as many as there are members. Looked up only. */
+    /** The deadline of each member that has announced a restart. */
     private final Map<String, Long> deadlines = new HashMap<>();
 
     private long count;
 
-    /** Awaits nobody; the peers know what members announce. */
     Restarts(Peers peers) {
         this.peers = peers;
     }
 
-    /** Whether metadata say that their member stops. */
+    /** Returns whether the metadata announces a restart. */
     public boolean announced(Bytes meta) {
         return peers.restartNanos(meta) > 0;
     }
 
-    /** The member has said something new. Whoever repeats the announcement, to refute, gets no more time by it. */
+    /** Notes a member's new metadata. Repeating the announcement, as in a refutation, does not extend the deadline. */
     void heard(Member member, long now) {
         long within = peers.restartNanos(member.meta());
         if (within == 0) {
@@ -52,18 +52,18 @@ public final class Restarts {
         }
     }
 
-    /** How many restarts have been announced so far. */
+    /** Returns how many restarts have been announced so far. */
     public long count() {
         return count;
     }
 
-    /** Whether the member has stopped and still has time to come back. */
+    /** Returns whether the member has stopped and still has time to come back. */
     public boolean awaited(Member member, long now) {
         Long deadline = deadlines.isEmpty() ? null : deadlines.get(member.name());
         return deadline != null && now - deadline < 0;
     }
 
-    /** The member has failed or left, or is known no more. */
+    /** Stops waiting for a member. */
     void over(String member) {
         if (!deadlines.isEmpty()) {
             deadlines.remove(member);

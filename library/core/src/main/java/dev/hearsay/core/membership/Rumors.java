@@ -2,7 +2,7 @@ package dev.hearsay.core.membership;
 
 import dev.hearsay.core.Message;
 
-/** Where membership hands over what the others must hear. Dissemination is behind it. */
+/** Takes what membership wants the other members to hear. Dissemination implements it. */
 public interface Rumors {
 
     /** Spreads news about a member; it replaces older news about the same member. */
@@ -17,6 +17,6 @@ public interface Rumors {
     /** Spreads an intent about a member; it replaces older intents about the same member. */
     void spreadIntent(String node, Message.Upper intent);
 
-    /** Spreads what Serf's layer says to everybody beside intents: an event or a query. */
+    /** Spreads a user event or a query. */
     void spreadUpper(Message.Upper message);
 }

@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Random choice of members, without preference. */
+/** Picks members uniformly at random. */
 public final class Sampling {
-    /** Up to this many members, each is looked at; above, that many draws per wanted member find enough. */
+    /**
+     * A table of up to this many members is scanned. A larger one is sampled, with the draws below for each wanted
+     * member.
+     */
     private static final int EXHAUSTIVE = 64;
 
     private static final int DRAWS_PER_MEMBER = 32;
@@ -16,14 +19,14 @@ public final class Sampling {
     private Sampling() {}
 
     /**
-     * Up to {@code count} different members that satisfy the condition, in random order; fewer if there are fewer. In a
-     * large table where hardly anybody qualifies, fewer may be found than there are.
+     * Returns up to {@code count} different members that satisfy the condition, in random order; fewer if there are
+     * fewer. In a large table where hardly anybody qualifies, fewer may be found than there are.
      */
     public static List<Member> pick(MemberTable table, int count, Prng random, Predicate<Member> wanted) {
         return pick(table, table.size(), count, random, wanted);
     }
 
-    /** As {@link #pick}, but only from the members that are alive or suspect. */
+    /** Works like {@link #pick}, but only among the members that are alive or suspect. */
     public static List<Member> pickLive(MemberTable table, int count, Prng random, Predicate<Member> wanted) {
         return pick(table, table.live(), count, random, wanted);
     }
@@ -43,8 +46,8 @@ public final class Sampling {
     }
 
     /**
-     * Of {@value #DRAWS_PER_MEMBER} members drawn from those that failed or left, the one that did the longest ago; null if
-     * nobody did. Not of all: a flood of invented newcomers must not cost a look at each of them every time.
+     * Draws {@value #DRAWS_PER_MEMBER} members that failed or left, and returns the one that has been gone longest;
+     * null if there is none. A full scan would make a flood of invented newcomers expensive.
      */
     static @Nullable Member longestGone(MemberTable table, Prng random, Member self) {
         Member longest = null;
@@ -58,7 +61,7 @@ public final class Sampling {
         return longest;
     }
 
-    /** A reservoir over one pass: each qualifying member is equally likely to stay. */
+    /** Picks by reservoir sampling in one pass. */
     private static List<Member> pickFromAll(
             MemberTable table, int size, int count, Prng random, Predicate<Member> wanted, List<Member> picked) {
         int seen = 0;

@@ -4,9 +4,8 @@ import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 
 /**
- * A member table that knows the sum over its members of a hash of what is believed about each, so that two nodes can tell
- * in eight bytes whether they believe the same. The sum is made when it is first asked for, from all members, and kept up
- * from then on with each change.
+ * A member table that keeps the sum of a hash of each member, so that two nodes can compare their lists in eight bytes.
+ * The sum is computed when it is first needed, and then updated with each change.
  */
 public final class SummedTable extends ForwardingMemberTable {
     private static final int LEAVING = 4;
@@ -15,17 +14,17 @@ public final class SummedTable extends ForwardingMemberTable {
     private boolean summed;
     private long gone;
 
-    /** Sums what is in that table, which nobody else may change from now on. */
+    /** Wraps a table, which from then on may be changed only through this one. */
     public SummedTable(MemberTable table) {
         super(table);
     }
 
-    /** How often a member has failed, left or been forgotten: while it stays the same, nobody has gone. */
+    /** Returns a count that grows whenever a member fails, leaves or is forgotten. */
     public long gone() {
         return gone;
     }
 
-    /** The sum of {@link #hash} over all members; 0 if there are none. */
+    /** Returns the sum of {@link #hash} over all members; 0 if there are none. */
     public long sum() {
         if (!summed) {
             summed = true;
@@ -37,7 +36,7 @@ public final class SummedTable extends ForwardingMemberTable {
     }
 
     /**
-     * The sums of parts of the members, which are parted by their names.
+     * Splits the members into parts by name, and returns the sum of each part.
      *
      * @param parts how many: a power of two
      */
@@ -49,12 +48,15 @@ public final class SummedTable extends ForwardingMemberTable {
         return sums;
     }
 
-    /** The part, of so many, that a member of that name belongs to. */
+    /** Returns the part that a member of that name belongs to. */
     public static int part(String name, int parts) {
         return (int) mixed(Fnv.text(Fnv.START, name)) & (parts - 1);
     }
 
-    /** A hash of a member's name and incarnation: what tells its processes and refutations apart in eight bytes. */
+    /**
+     * Returns a hash of a member's name and incarnation, which tells its processes and refutations apart in eight
+     * bytes.
+     */
     public static long identity(String name, long incarnation) {
         return mixed(Fnv.number(Fnv.text(Fnv.START, name), incarnation, Integer.BYTES));
     }
@@ -83,8 +85,8 @@ public final class SummedTable extends ForwardingMemberTable {
     }
 
     /**
-     * A hash of what is believed about a member, the same on every machine: it is compared with what others made. One that
-     * has left counts nothing, because who came later has never heard of it, and need not.
+     * Returns a hash of what is believed about a member, the same on every machine. It is 0 for a member that has left,
+     * because later arrivals have never heard of it and need not.
      */
     public static long hash(Member member) {
         MemberState state = member.claimed();
@@ -93,7 +95,7 @@ public final class SummedTable extends ForwardingMemberTable {
         }
         long hash = Fnv.number(Fnv.text(Fnv.START, member.name()), member.incarnation(), Integer.BYTES);
         hash = Fnv.octet(hash, state.ordinal() + (member.leaving() && state.live() ? LEAVING : 0));
-        // With every group: so do all releases, or their sums would differ.
+        // All releases hash the uncompressed form, or their sums would differ.
         String ip = IpText.inFull(member.address().ip());
         hash = Fnv.number(Fnv.text(hash, ip), member.address().port(), Short.BYTES);
         return mixed(Fnv.bytes(hash, member.meta()));

@@ -16,8 +16,9 @@ import java.util.List;
  *   timeout = max - (max - min) × ln(c + 1) / ln(k + 1)   after c confirmations, at least min;   min if k = 0
  * </pre>
  *
- * <p>That is for silence. A process is gone if its machine refuses this node's connections for {@code goneTimeout}: at the
- * start, halfway and at the end. It is given up then, or as soon as somebody else accuses it, too ({@link #refused}).
+ * <p>That applies to a silent member. A process counts as gone if its machine refuses this node's connections for
+ * {@code goneTimeout}: at the start, halfway and at the end. It is given up then, or as soon as somebody else accuses
+ * it, too ({@link #refused}).
  */
 final class Suspicion {
     private static final long MILLI = 1_000_000;
@@ -35,13 +36,16 @@ final class Suspicion {
     /** The member keeps at least this much time, whatever the confirmations say. */
     private long least;
 
-    /** When evidence last came. It moves no deadline into the past: the timer would look late, as if this node had paused. */
+    /**
+     * When evidence last came. The deadline never moves before it, or the timer would look late, as if this node had
+     * paused.
+     */
     private long evidenceAt;
 
     private long firstRefusal = NEVER;
     private long lastRefusal = NEVER;
 
-    /** Whether the member has answered this node since its last look. */
+    /** Whether the member has answered this node since the last {@link #lastLook}. */
     private boolean answered;
 
     private boolean lookedAgain;
@@ -49,7 +53,7 @@ final class Suspicion {
     /** Whether this node has told the member once more that it is accused. */
     private boolean reminded;
 
-    /** When this node wants to see for itself. */
+    /** When this node will probe the member itself. */
     private long probeAt = NEVER;
 
     Suspicion(long incarnation, String accuser, long since, long min, long max, int wanted) {
@@ -62,19 +66,25 @@ final class Suspicion {
         accusers.add(accuser);
     }
 
-    /** The shortest timeout among n members: nanoseconds, the scale cut to thousandths as memberlist does. */
+    /**
+     * Returns the shortest timeout among n members, in nanoseconds. The scale is cut to thousandths, as in memberlist.
+     */
     static long minTimeout(int suspicionMult, int n, long periodNanos) {
         double scale = Math.max(1.0, StrictMath.log10(Math.max(1, n)));
         long thousandths = (long) StrictMath.floor(scale * 1000);
         return suspicionMult * thousandths * (periodNanos / 1000);
     }
 
-    /** How many confirmations a suspicion waits for among n members, if it wants that many where there are enough. */
+    /**
+     * Returns how many confirmations a suspicion waits for: the configured number, or as many as n members can give.
+     */
     static int confirmationsWanted(int confirmations, int n) {
         return Math.max(0, Math.min(confirmations, n - 2));
     }
 
-    /** The timeout after so many confirmations: nanoseconds, cut to milliseconds as memberlist does. */
+    /**
+     * Returns the timeout after that many confirmations, in nanoseconds. It is cut to milliseconds, as in memberlist.
+     */
     static long timeout(int confirmations, int wanted, long min, long max) {
         if (wanted < 1) {
             return min;
@@ -88,33 +98,33 @@ final class Suspicion {
         return incarnation;
     }
 
-    /** When it was raised, on the node's clock. */
+    /** Returns when it was raised, on the node's clock. */
     long since() {
         return since;
     }
 
-    /** Who accuses the member; the first raised the suspicion. */
+    /** Returns the accusers. The first one raised the suspicion. */
     List<String> accusers() {
         return accusers;
     }
 
-    /** When the member is given up if it only stays silent, on the node's clock. */
+    /** Returns when the member is given up if it only stays silent, on the node's clock. */
     long deadline() {
         return Math.max(evidenceAt, since + Math.max(least, timeout(accusers.size() - 1, wanted, min, max)));
     }
 
     /**
-     * When the member is given up, on the node's clock.
+     * Returns when the member is given up, on the node's clock.
      *
      * @param goneTimeout how long a process may be gone, in nanoseconds; 0: refusals count as silence
      * @param self the name of this node
-     * @param alone whether nobody is there who could accuse the member, too
+     * @param alone whether there is no other member that could confirm
      */
     long deadline(long goneTimeout, String self, boolean alone) {
         return gone(goneTimeout) && (alone || accusedByAnother(self)) ? evidenceAt : deadline();
     }
 
-    /** Whether the member's machine has refused connections for that long. */
+    /** Returns whether the member's machine has refused connections for that long. */
     boolean gone(long goneTimeout) {
         return goneTimeout > 0 && firstRefusal != NEVER && lastRefusal - firstRefusal >= goneTimeout;
     }
@@ -127,9 +137,9 @@ final class Suspicion {
         return accusers.size() > 1 || !accusers.get(0).equals(self);
     }
 
-    /** Takes note of another accuser. False if it adds nothing: not new, or enough have confirmed. */
+    /** Adds an accuser. Returns false if it is known already, or enough have confirmed. */
     boolean confirm(String accuser, long now) {
-        // One is noted in any case: a refusal counts only if somebody else accuses, too.
+        // Always keep one confirmation: a refusal counts only if another member accuses too.
         if (accusers.size() - 1 >= Math.max(1, wanted) || accusers.contains(accuser)) {
             return false;
         }
@@ -138,12 +148,12 @@ final class Suspicion {
         return true;
     }
 
-    /** A deadline that has passed stays where it is. */
+    /** Records the time of new evidence, but leaves a deadline that has passed where it is. */
     private void noteEvidence(long now) {
         evidenceAt = Math.min(now, deadline());
     }
 
-    /** The member has shown that it lives: it gets the shortest timeout again, from now. */
+    /** Restarts the shortest timeout, because the member has shown that it is alive. */
     void answered(long now) {
         answered = true;
         lookedAgain = false;
@@ -151,9 +161,9 @@ final class Suspicion {
     }
 
     /**
-     * Whether this node should look once more before it gives the member up; true once. So it should if it hoped in vain for
-     * others to confirm, or if the member has answered: then most likely it missed the refutation. Without that look, one pause of 2 s in a
-     * hundred ends with a live member given up.
+     * Returns, once, whether to probe the member again before giving it up. That is so if confirmations are missing, or
+     * if the member has answered, because this node has then probably missed the refutation. Without that probe, one
+     * pause of 2 s in a hundred ends with a live member given up.
      */
     boolean lastLook() {
         boolean look = !lookedAgain && (answered || accusers.size() - 1 < wanted);
@@ -162,36 +172,36 @@ final class Suspicion {
         return look;
     }
 
-    /** Whether the member should be told once more that it is accused, before it is given up; true once. */
+    /** Returns true on the first call only, so that the member gets one reminder. */
     boolean reminderDue() {
         boolean due = !reminded;
         reminded = true;
         return due;
     }
 
-    /** The member's machine refused a connection at that time, and the member has not answered until now. */
+    /** Records that the member's machine refused a connection at that time, and that no answer has come since. */
     void refused(long at, long now) {
         noteEvidence(now);
         firstRefusal = firstRefusal == NEVER ? at : firstRefusal;
         lastRefusal = Math.max(lastRefusal, at);
     }
 
-    /** When to try again after a refusal: halfway through the timeout, then at its end. */
+    /** Returns when to connect again after a refusal: halfway through the timeout, then at its end. */
     long nextConnection(long goneTimeout) {
         return firstRefusal + (lastRefusal == firstRefusal ? goneTimeout / 2 : goneTimeout);
     }
 
-    /** Whether two probes were refused and unanswered, and the timeout is over. */
+    /** Returns whether two probes were refused and unanswered, and the timeout is over. */
     boolean awaitsLastRefusal(long goneTimeout, long now) {
         return lastRefusal != firstRefusal && now - firstRefusal >= goneTimeout;
     }
 
-    /** This node will probe the member itself then, or earlier if it was to be earlier. */
+    /** Plans a probe at that time, unless an earlier one is planned. */
     void probeAt(long time) {
         probeAt = probeAt == NEVER ? time : Math.min(probeAt, time);
     }
 
-    /** Whether it is time to probe the member; true once. */
+    /** Returns, once, whether the planned probe is due. */
     boolean probeDue(long now) {
         boolean due = probeAt != NEVER && now >= probeAt;
         if (due) {
@@ -200,7 +210,7 @@ final class Suspicion {
         return due;
     }
 
-    /** The member is not given up before then. What its machine said earlier counts no more. */
+    /** Postpones the deadline to at least that time, and discards earlier refusals. */
     void notBefore(long time) {
         firstRefusal = NEVER;
         lastRefusal = NEVER;

@@ -26,15 +26,19 @@ import org.jspecify.annotations.Nullable;
  *     +-- said to be dead, but never suspect here: probed, silent ---+
  * }</pre>
  *
- * <p>The failure detectors only look at members and tell what they see: {@link #onSilence}, {@link #onRefusal}, {@link #onAnswer}.
- * Other members accuse, too: {@link #onSuspect}, {@link #onDead}, {@link #onRemoteSuspicion}. How long a member has to refute is up to
- * {@link Suspicion}, which of two claims wins to {@link Precedence}, and whose accusations count to {@link Reputation}.
+ * <p>The failure detectors only report what they see: {@link #onSilence}, {@link #onRefusal}, {@link #onAnswer}. Other
+ * members accuse, too: {@link #onSuspect}, {@link #onDead}, {@link #onRemoteSuspicion}. {@link Suspicion} decides how
+ * long a member has to refute, {@link Precedence} which of two claims wins, and {@link Reputation} whose accusations
+ * count.
  */
 public final class Suspicions {
-    /** Second opinions begin within this time, so that those who give one do not all knock at the same moment. */
+    /** Second opinions are spread over this time, so that they do not all probe at the same moment. A guess. */
     private static final long OPINION_SPREAD_NANOS = 10_000_000;
 
-    /** For so long a death that nobody suspected waits for this node's own probe; repetitions cause no further one. */
+    /**
+     * How long news of a death without a suspicion waits for this node's own probe. Repeats cause no further probe. A
+     * guess.
+     */
     private static final long UNSUSPECTED_NANOS = 10_000_000_000L;
 
     private final NodeContext node;
@@ -47,24 +51,24 @@ public final class Suspicions {
     private final Restarts restarts;
     private final Rumors rumors;
 
-    @SuppressWarnings("NullAway.Init") // Since lookWith().
+    @SuppressWarnings("NullAway.Init") // Set by lookWith().
     private Prober prober;
 
-    /** Those in force, by the name of the member. */
+    /** The current suspicions, by the name of the member. */
     private final Map<String, Suspicion> suspicions = new HashMap<>();
 
     /** Deaths of members that were never suspect here, one a member at most. */
     private final Map<String, Death> unsuspected = new HashMap<>();
 
-    /** What was said, and when. */
+    /** The news, and when it came. */
     private record Death(Message.Dead news, long at) {}
 
-    /** Looks at members when asked to: the failure detector. */
+    /** Probes members on request. The failure detector implements it. */
     public interface Prober {
         /** Probes this member now, out of turn, and tells what it sees. */
         void probe(Member member, long now, Outbox out);
 
-        /** Tells the member once more that it is accused. If it answers, it lives; its silence adds nothing. */
+        /** Reminds the member that it is accused. An answer shows that it is alive, but silence is no evidence. */
         void remind(Member member, long now, Outbox out);
     }
 
@@ -80,7 +84,7 @@ public final class Suspicions {
         this.rumors = rumors;
     }
 
-    /** Who looks at members from now on; before this node starts. */
+    /** Sets the prober. Call it before the node starts. */
     public void lookWith(Prober detector) {
         prober = detector;
     }
@@ -90,7 +94,7 @@ public final class Suspicions {
         return suspicions.size();
     }
 
-    /** The suspicion of the member of that name; null if there is none. */
+    /** Returns the suspicion of the member of that name; null if there is none. */
     public @Nullable Suspected find(String member, long now) {
         Suspicion suspicion = suspicions.get(member);
         return suspicion == null
@@ -101,13 +105,14 @@ public final class Suspicions {
 
     // ---- Evidence: what this node sees itself
 
-    /** Something speaks against the member, but proves nothing: it is probed now, and accused if it does not answer. */
+    /** Probes a member that there is reason to doubt, and accuses it if it does not answer. */
     public void check(Member member, long now, Outbox out) {
         prober.probe(member, now, out);
     }
 
     /**
-     * The member has not answered a probe, or its heartbeats stay away: this node accuses it, or confirms what others say.
+     * Accuses a member that has not answered a probe or whose heartbeats have stopped, or confirms the accusation of
+     * others.
      *
      * @param waited how long the probe has waited for this incarnation, in nanoseconds; 0 without a probe
      */
@@ -125,9 +130,9 @@ public final class Suspicions {
     }
 
     /**
-     * The member's machine has answered, and said that the process is gone: it refused a stream, or closed it twice. Only the machine
-     * can say that, however slow or deaf this node may be. It is asked twice more: a process that is only being restarted is
-     * back by then. That stays with this node, as memberlist's {@code suspect} has no room for it.
+     * Accuses a member whose machine has refused a stream, or closed it twice. That shows that the process is gone,
+     * however slow or deaf this node may be. The node connects twice more, in case the process is only restarting. The
+     * evidence stays local, as memberlist's {@code suspect} has no room for it.
      *
      * @param at when the stream was refused
      */
@@ -145,15 +150,18 @@ public final class Suspicions {
         schedule(member.name(), suspicion, now, out);
     }
 
-    /** Whether one more refusal shows that the process is gone. Two pings have had their time by then, so a third need not. */
+    /**
+     * Returns whether one more refusal shows that the process is gone. Two pings have timed out by then, so a third
+     * need not.
+     */
     public boolean awaitsLastRefusal(String member, long now) {
         Suspicion suspicion = suspicions.get(member);
         return suspicion != null && suspicion.awaitsLastRefusal(config.goneTimeoutNanos(), now);
     }
 
     /**
-     * The member has answered a probe, or its heartbeat has come. If it is suspect, it lives, and the ping has told it of the
-     * accusation: it gets the shortest suspicion over again to refute.
+     * Notes an answer or a heartbeat. A suspect is then alive, and the ping has told it of the accusation, so it gets
+     * the shortest timeout again to refute.
      */
     public void onAnswer(String member, long now, Outbox out) {
         Suspicion suspicion = suspicions.get(member);
@@ -165,7 +173,7 @@ public final class Suspicions {
 
     // ---- Accusation and confirmation: what members say
 
-    /** Somebody, perhaps this node itself, could not reach the member (memberlist's {@code suspectNode}). */
+    /** Handles an accusation by any member, including this node (memberlist's {@code suspectNode}). */
     public void onSuspect(Message.Suspect news, long now, Outbox out) {
         accuse(news, 0, now, out);
     }
@@ -212,9 +220,9 @@ public final class Suspicions {
     }
 
     /**
-     * The shortest timeout, less the time that this node's probe has waited already. The timeout grows with the cluster so
-     * that gossip can reach the suspect. Second opinions tell it directly, so that growth may overlap the probe. The timeout of
-     * a small cluster always remains, and a node in poor health deducts nothing.
+     * Returns the shortest timeout, less the time that this node's probe has waited already. The timeout grows with the
+     * cluster so that gossip can reach the suspect. Second opinions tell it directly, so that growth may overlap the
+     * probe. The timeout of a small cluster always remains, and a node in poor health deducts nothing.
      */
     private long shortened(long min, long waited) {
         if (config.secondOpinions() == 0 || health.score() > 0) {
@@ -225,8 +233,8 @@ public final class Suspicions {
     }
 
     /**
-     * Whether this node sees for itself. Of all who hear of the suspicion, about {@link Config#secondOpinions()} do. A node
-     * that doubts itself is no witness.
+     * Draws whether this node probes the suspect at once. About {@link Config#secondOpinions()} of all members do, but
+     * none in poor health.
      */
     private boolean givesOpinion(int n) {
         return config.secondOpinions() > 0
@@ -246,9 +254,9 @@ public final class Suspicions {
     }
 
     /**
-     * The other side of a push/pull holds the member for suspect or dead. Who believes otherwise neither spreads that nor
-     * confirms it: the other side may be the only one, or may have missed the refutation. The member is told, so that it
-     * refutes, and probed: only if it is silent, this node accuses it.
+     * Handles a push/pull that lists a member as suspect or dead. This node neither spreads nor confirms that, because
+     * the other side may be alone in its view or may have missed the refutation. It tells the member, so that it
+     * refutes, and probes it. Only silence leads to an accusation.
      */
     void onRemoteSuspicion(Claim claim, long now, Outbox out) {
         Member known = table.find(claim.node());
@@ -265,14 +273,17 @@ public final class Suspicions {
         }
     }
 
-    /** Whether the member has said why it is silent: {@link Restarts}. Of a process after that one it has said nothing. */
+    /**
+     * Returns whether the member has announced a {@linkplain Restarts restart}. That does not excuse a later
+     * incarnation.
+     */
     private boolean excused(Member known, long accused, long now) {
         return restarts.awaited(known, now) && !Incarnation.newer(accused, known.incarnation());
     }
 
     /**
-     * Whether an accusation counts. Not that of a member that is gone itself: it may be deaf, and take everybody for dead.
-     * Nor that of one that has mostly been wrong.
+     * Returns whether an accusation counts. It does not if the accuser has mostly been wrong, or is gone itself: it may
+     * be deaf, and take everybody for dead.
      */
     private boolean credible(String accuser, long now) {
         Member known = table.find(accuser);
@@ -291,11 +302,11 @@ public final class Suspicions {
         return suspicion.deadline(config.goneTimeoutNanos(), node.name(), alone);
     }
 
-    /** The deadline is new, or may have moved. */
+    /** Sets the timers for a deadline that is new or may have moved. */
     private void schedule(String member, Suspicion suspicion, long now, Outbox out) {
         long delay = Math.max(0, deadline(suspicion) - now);
         if (suspicion.accusedBy(node.name()) && delay > config.protocolPeriodNanos()) {
-            // An accuser looks again before the end, because it may have missed the refutation. The others rely on it.
+            // An accuser probes again before the end, because it may have missed the refutation. The others rely on it.
             probeIn(delay - config.protocolPeriodNanos(), member, suspicion, now, out);
         } else if (delay > config.protocolPeriodNanos() && config.secondOpinions() > 0) {
             long before = config.protocolPeriodNanos() - node.random().delayBelow(config.protocolPeriodNanos() / 2);
@@ -310,8 +321,8 @@ public final class Suspicions {
     }
 
     /**
-     * Gives the member up if its time is over, or probes it if this node wants to see for itself. If this node was away
-     * itself until a moment ago, the refutation may be among the packets it has not read yet, so the member gets one more
+     * Gives the member up if its time is over, or probes it if a planned probe is due. If this node was away itself
+     * until a moment ago, the refutation may be among the packets it has not read yet, so the member gets one more
      * period.
      */
     public void onTimeout(Timer.SuspicionTimeout timer, long now, Outbox out) {
@@ -346,9 +357,9 @@ public final class Suspicions {
     }
 
     /**
-     * News misses each member with a small probability, e^-m at m sends a member (Demers et al. 1987, section 1.4): with many
-     * suspicions, somebody misses a refutation that everybody else has heard. So whoever relies on others' word asks the
-     * member once before the end. An accuser has looked itself by then.
+     * Asks the member once before the deadline, unless this node is an accuser and probes it anyway. News misses each
+     * member with a probability of e^-m, at m sends a member (Demers et al. 1987, section 1.4). So among many
+     * suspicions, some node misses a refutation that all others have heard.
      */
     private void remind(Member member, Suspicion suspicion, long now, Outbox out) {
         if (config.secondOpinions() > 0 && !suspicion.accusedBy(node.name()) && suspicion.reminderDue()) {
@@ -358,7 +369,10 @@ public final class Suspicions {
 
     // ---- Refutation
 
-    /** The member speaks for itself, under a new incarnation: the suspicion is over, and counts as a flap or as its accuser's mistake. */
+    /**
+     * Ends the suspicion of a member that has announced a new incarnation. It counts as a flap or as the accuser's
+     * mistake.
+     */
     void refuted(Member known, long incarnation, long now) {
         forgotten(known.name());
         if (!known.claimed().live()) {
@@ -368,7 +382,7 @@ public final class Suspicions {
         }
     }
 
-    /** The member is known no more. */
+    /** Forgets what is held against a member. */
     void forgotten(String member) {
         suspicions.remove(member);
         unsuspected.remove(member);
@@ -377,10 +391,9 @@ public final class Suspicions {
     // ---- Verdict
 
     /**
-     * Somebody, perhaps this node itself, has given the member up, or the member has said goodbye (memberlist's {@code deadNode}).
-     * Whoever is said to be dead without ever having been suspect here had no chance to refute that this node has heard of: it is
-     * probed first. Otherwise a member that can hear but not speak, takes all for dead, and then recovers, would have everybody
-     * given up.
+     * Handles a verdict by any member, or a member's own farewell (memberlist's {@code deadNode}). A member that was
+     * never suspect here may have had no chance to refute, so it is probed first. Otherwise a node that was cut off,
+     * has declared everybody dead and then recovers would get them all given up.
      */
     public void onDead(Message.Dead news, long now, Outbox out) {
         Member known = table.find(news.node());

@@ -32,7 +32,7 @@ public abstract class ZonedMemberTable implements MemberTable {
         return failedEnd - liveEnd;
     }
 
-    /** Looks at one member after the other. A subclass may know a faster way. */
+    /** Scans all members. A subclass may have a faster way. */
     @Override
     public @Nullable Member find(Address address) {
         for (int i = 0; i < size(); i++) {
@@ -52,20 +52,20 @@ public abstract class ZonedMemberTable implements MemberTable {
         exchange(first, second);
     }
 
-    /** A member has been stored at the index {@code size()}: takes it in, and moves it to its zone. */
+    /** Counts a member that was stored at the index {@code size()}, and moves it to its zone. */
     protected final void entered(MemberState state) {
         size++;
         moved(size() - 1, MemberState.LEFT, state);
     }
 
-    /** The table was empty, and that many live members have been stored from index 0: takes them in. */
+    /** Counts that many live members, which were stored in an empty table from index 0. */
     protected final void filled(int live) {
         liveEnd = live;
         failedEnd = live;
         size = live;
     }
 
-    /** The member at the index has changed its state: moves it to its zone. Returns where it stands now. */
+    /** Moves a member whose state has changed to its zone, and returns its new index. */
     protected final int moved(int index, MemberState before, MemberState after) {
         int at = index;
         int to = zone(after);
@@ -82,7 +82,7 @@ public abstract class ZonedMemberTable implements MemberTable {
         return at;
     }
 
-    /** The member at the index goes: moves it to the index {@code size()}, which is one less from now on. */
+    /** Moves a member that is being removed to the last index, and shrinks the table by one. */
     protected final void leaves(int index, MemberState state) {
         int at = moved(index, state, MemberState.LEFT);
         exchange(at, size() - 1);

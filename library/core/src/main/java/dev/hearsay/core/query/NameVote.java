@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who keeps a name that two processes claim.
+ * Decides who keeps a name that two processes claim.
  *
  * <pre>
  *   others that live   they say                              verdict
@@ -22,12 +22,13 @@ public final class NameVote {
     private NameVote() {}
 
     /**
-     * To whom this node has lost its name: the address that more than half of all live others gave. Null if it has not. Serf
-     * counts only those that answered, so that no answer at all, or a forged one, is the end of a healthy member.
+     * Returns the address to which this node has lost its name, or null. More than half of all other live members must
+     * give that address. Serf counts only those that answered, so no answer at all, or a forged one, stops a healthy
+     * member.
      *
      * @param own this node's address
-     * @param said an address for each member that answered and knows somebody of the name
-     * @param others how many other members live
+     * @param said an address from each member that answered and knows the name
+     * @param others how many other members are live
      */
     public static @Nullable Address lostTo(Address own, List<Address> said, int others) {
         Map<Address, Integer> votes = new HashMap<>();

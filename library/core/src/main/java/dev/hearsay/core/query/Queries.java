@@ -21,17 +21,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queries that this node asks. One ends as soon as all members that were meant when it was asked have answered, or gone, and
- * at the latest with its timeout (Serf always waits for that: its issue 509).
+ * The queries that this node asks. One ends as soon as all members that matched when it was asked have answered or
+ * gone, and at the latest with its timeout (Serf always waits for that: its issue 509).
  */
 public final class Queries {
     /** Most queries of this node that wait for answers at the same time. */
     public static final int MAX_OPEN = 1024;
 
-    /** A query hears so many more senders than it expects, as some may have joined meanwhile; others count as stale. */
+    /**
+     * A query accepts this many more senders than it expects, as some may have joined meanwhile. Others count as stale.
+     * A guess.
+     */
     static final int UNEXPECTED = 64;
 
-    /** A query may take so many gossip intervals for each decimal digit of the number of members (Serf {@code QueryTimeoutMult}). */
+    /**
+     * A query may take this many gossip intervals for each decimal digit of the number of members (Serf
+     * {@code QueryTimeoutMult}).
+     */
     private static final int TIMEOUT_INTERVALS = 16;
 
     private final NodeContext node;
@@ -50,7 +56,7 @@ public final class Queries {
     private static final class Open {
         final long number;
         final Message.Query query;
-        /** Who was meant and has not answered. */
+        /** The members that match and have not answered. */
         final Set<String> missing = new HashSet<>();
 
         final Set<String> acks = new HashSet<>();
@@ -70,7 +76,6 @@ public final class Queries {
         }
     }
 
-    /** Makes the queries of a node. */
     public Queries(NodeContext node, Membership membership, Delegate delegate, QueryBuffer heard) {
         this.node = node;
         this.table = node.table();
@@ -79,21 +84,22 @@ public final class Queries {
         this.heard = heard;
     }
 
-    /** How long a query may take unless it says otherwise: nanoseconds. */
+    /** Returns the default timeout of a query, in nanoseconds. */
     public long defaultTimeoutNanos() {
         return node.config().gossipIntervalNanos() * TIMEOUT_INTERVALS * Dissemination.digits(table.live());
     }
 
     /**
-     * Begins to wait for the answers to a question; the message that asks it goes to {@link Replies#onQuery} next, as this
-     * node is one of the members.
+     * Opens a query, and returns its message. The caller passes that to {@link Replies#onQuery}, as this node is one of
+     * the members.
      *
      * @throws IllegalArgumentException if the query is longer than its limit
      * @throws IllegalStateException if {@link #MAX_OPEN} queries wait already
      */
     public Message.Query ask(long number, Question question, Outbox out) {
         if (open.size() >= MAX_OPEN) {
-            throw new IllegalStateException(MAX_OPEN + " queries of this node wait for answers: no more at a time");
+            throw new IllegalStateException(
+                    MAX_OPEN + " queries of this node are waiting for answers, which is the limit");
         }
         Member self = membership.self();
         Message.Query query = new Message.Query(
@@ -119,7 +125,7 @@ public final class Queries {
         return query;
     }
 
-    /** Names of live members that the filters let pass. */
+    /** Returns the names of the live members that match the filters. */
     private List<String> meant(Message.Query query) {
         List<String> names = new ArrayList<>();
         for (int i = 0; i < table.live(); i++) {
@@ -136,7 +142,7 @@ public final class Queries {
         forget(open.get(number));
     }
 
-    /** Somebody answers, or has the query. */
+    /** Handles an answer or an ack. */
     public void onAnswer(Message.QueryAnswer answer, Outbox out) {
         Open asked = byKey.get(new QueryKey(answer.time(), answer.id()));
         if (asked == null || !isNew(asked, answer)) {
@@ -159,7 +165,7 @@ public final class Queries {
         return wanted && from.size() < asked.most && from.add(answer.from());
     }
 
-    /** After each input: ends the queries for which only those are missing who have gone. */
+    /** Ends the queries whose missing members are all gone. Called after each input. */
     public void afterInput(Outbox out) {
         if (open.isEmpty()) {
             return;
@@ -176,7 +182,7 @@ public final class Queries {
         }
     }
 
-    /** The time of a query is over. */
+    /** Ends a query that has timed out. */
     public void onDeadline(Timer.QueryDeadline timer, Outbox out) {
         Open asked = open.get(timer.number());
         if (asked != null) {
@@ -186,7 +192,7 @@ public final class Queries {
 
     private void end(Open asked, Outbox out) {
         forget(asked);
-        // Who has failed or left meanwhile is not silent, but gone.
+        // A member that has failed or left meanwhile is not reported as silent.
         List<String> silent = asked.missing.stream().filter(this::live).sorted().toList();
         out.emit(new Event.QueryEnded(asked.number, silent));
     }

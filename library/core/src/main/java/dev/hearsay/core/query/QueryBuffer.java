@@ -9,11 +9,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Which queries have been heard, for {@value #BUFFER} Lamport times back: what tells a new one from a repetition (Serf
- * {@code handleQuery}). Of older times nobody can say that, so they do not count.
+ * Remembers the queries of the last {@value #BUFFER} Lamport times, to tell a new one from a repeat (Serf
+ * {@code handleQuery}). Older times cannot be judged, so their queries are dropped.
  */
 public final class QueryBuffer {
-    /** For so many Lamport times back queries are remembered (Serf {@code QueryBuffer}). */
+    /** For how many Lamport times queries are remembered (Serf {@code QueryBuffer}). */
     public static final int BUFFER = 512;
 
     /** Most queries that are heard at one Lamport time: further ones count as stale. */
@@ -23,7 +23,7 @@ public final class QueryBuffer {
     private final Counters counters;
     private final TreeMap<Long, Set<Integer>> ids = new TreeMap<>();
 
-    /** Nothing has been heard; the clock starts at 1. */
+    /** Creates an empty buffer, whose clock starts at 1. */
     public QueryBuffer(Counters counters) {
         this.clock = new LamportClock(counters);
         this.counters = counters;

@@ -22,22 +22,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The other side of queries: repeats those it hears, answers those that mean this node, and passes answers of others on.
+ * The answering side of queries. It repeats the queries that it hears, answers those that match this node, and relays
+ * the answers of others.
  *
- * <p>A forged query must not turn the cluster against somebody: unless it is authenticated, answers go only to addresses of
- * members.
+ * <p>A forged query must not make the cluster flood a victim. So unless a query is authenticated, answers go only to
+ * the addresses of members.
  */
 public final class Replies {
-    /** How the names of Serf's own queries begin. */
+    /** The prefix of Serf's own queries. */
     public static final String INTERNAL = "_serf_";
 
-    /** The query that is answered by an ack alone: who can be reached? */
+    /** The query that checks who can be reached. An ack is its only answer. */
     public static final String PING = INTERNAL + "ping";
 
     /** Most queries that wait for this node's answer; the one that has waited longest makes room. */
     public static final int MAX_WAITING = 1024;
 
-    /** Most relays for one answer, however many the asker wants: else one packet could have each member send 255. */
+    /** Most relays for one answer, whatever the asker wants. One packet could otherwise make each member send 255. */
     public static final int MAX_RELAYS = 8;
 
     /** Members of older protocols know no relays. */
@@ -80,7 +81,7 @@ public final class Replies {
         this.rumors = rumors;
     }
 
-    /** Somebody asks, perhaps this node. New queries are repeated, whomever they mean. */
+    /** Handles a query from any member, including this node. New queries are repeated whether they match or not. */
     public void onQuery(Message.Query query, long now, Outbox out) {
         if (!heard.isNew(query)) {
             return;
@@ -91,7 +92,7 @@ public final class Replies {
         if (!delegate.matches(query.filters(), membership.self())) {
             return;
         }
-        // With a key, whoever asks is trusted; he may be one whose name another has meanwhile.
+        // An authenticated asker is trusted, even if another process holds its name by now.
         if (!budget.authenticated() && memberAt(query.source(), query.asker()) == null) {
             node.counters().count(Counter.QUERIES_REFUSED);
             return;
@@ -121,7 +122,7 @@ public final class Replies {
     }
 
     /**
-     * This node's answer to a query.
+     * Sends this node's answer to a query.
      *
      * @throws IllegalArgumentException above a limit, in Serf's words
      * @throws IllegalStateException if there was an answer before, or it is too late, in Serf's words
@@ -175,8 +176,8 @@ public final class Replies {
     }
 
     /**
-     * Somebody wants an answer passed on. It goes to members only, nobody else may have it sent anywhere; and it is no longer
-     * than the packet it came in, unless that is authenticated: compressed, it could be a tenth.
+     * Relays an answer, but only to a member. Unless the packet is authenticated, the answer may not be longer than it:
+     * compression could otherwise amplify it tenfold.
      */
     public void onRelay(Message.Relay relay, Outbox out) {
         Member to = memberAt(relay.name(), relay.to());
@@ -194,7 +195,7 @@ public final class Replies {
         }
     }
 
-    /** The live member at that address, which its name, if known, tells sooner. */
+    /** Returns the member at that address: the one with that name, which is faster to find, or else any live one. */
     private @Nullable Member memberAt(String name, Address address) {
         Member named = table.find(name);
         if (named != null && named.address().equals(address)) {

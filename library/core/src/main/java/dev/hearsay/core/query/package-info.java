@@ -1,5 +1,5 @@
 /**
- * Serf's queries: one member asks, those that are meant answer straight to it.
+ * Serf's queries: one member asks, and the matching members answer it directly.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -55,8 +55,8 @@ public record Entry(
     }
 
     /**
-     * Returns a notice that asks holders of this version to drop it, because it has lost to a lesser stamp (see {@link
-     * FutureStamps}). The notice is a tombstone of writer 0, which no replica is.
+     * Returns a notice that asks holders of this version to drop it, because it has lost to a lesser stamp (see
+     * {@link FutureStamps}). The notice is a tombstone of writer 0, which no replica is.
      */
     Entry givenUp() {
         return deletedAt(stamp, 0);
@@ -84,8 +84,8 @@ public record Entry(
     }
 
     /**
-     * Returns this entry as if it had been written at {@code when}, with its expiry moved back by {@code
-     * earlierMillis}.
+     * Returns this entry as if it had been written at {@code when}, with its expiry moved back by
+     * {@code earlierMillis}.
      */
     Entry stamped(long when, long earlierMillis) {
         long version = stamp < time && stamp <= when ? stamp : when;

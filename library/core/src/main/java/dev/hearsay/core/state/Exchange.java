@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * then resumes after its last entry, with any member.
  */
 final class Exchange {
-    /** Cells in the first answer, on top of two for each entry by which the counts differ. */
+    /** Cells in the first answer, on top of two for each entry by which the counts differ. A guess. */
     static final int FIRST_CELLS = 12;
 
     /** Cells that fit into a packet; more come over a stream. */
@@ -42,13 +42,13 @@ final class Exchange {
     /** Bytes of a cell in a message, at most: a sum, a check and a count. */
     private static final int CELL_BYTES = Long.BYTES + Integer.BYTES + 5;
 
-    /** A difference that needs more cells leads to a full fetch. */
+    /** A difference that needs more cells leads to a full fetch. A guess. */
     static final int MAX_CELLS = 1 << 14;
 
-    /** Counts that differ by more than this lead to a full fetch. */
+    /** Counts that differ by more than this lead to a full fetch. A guess. */
     static final int BULK = 4096;
 
-    /** Up to this many hashes are requested in a packet, more over a stream. */
+    /** Up to this many hashes are requested in a packet, more over a stream. A guess. */
     private static final int PACKET_HASHES = 24;
 
     /** Hashes in one request over a stream. */
@@ -354,8 +354,8 @@ final class Exchange {
             counters.count(Counter.STATE_WITHHELD);
             return;
         }
-        theirs.spend(
-                sending.packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
+        theirs.spend(sending.packet(
+                from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
     }
 
     /** Answers a request for more cells that came over a stream. */
@@ -645,6 +645,7 @@ final class Exchange {
 
     /** Returns whether a fetch in chunks is under way, or a failed one is likely to be retried with success. */
     boolean fetching() {
-        return (open != null && open.chunked) || (failures > 0 && failures < FAILURES_TO_REPORT && partners.count(1) > 0);
+        return (open != null && open.chunked)
+                || (failures > 0 && failures < FAILURES_TO_REPORT && partners.count(1) > 0);
     }
 }

@@ -7,10 +7,10 @@ package dev.hearsay.core.state;
  * ends them.
  */
 final class ExchangePace {
-    /** Mail counts as a flood above this many entries a second. */
+    /** Mail counts as a flood above this many entries a second. A guess. */
     private static final int FLOOD_RATE = 4096;
 
-    /** The pause between exchanges in a flood, in intervals. */
+    /** The pause between exchanges in a flood, in intervals. A guess. */
     private static final int FLOOD_INTERVALS = 4;
 
     /** The longest pause, and the fewest exchanges in a grace period. Members of earlier releases rely on both. */
@@ -62,8 +62,7 @@ final class ExchangePace {
         this.clocks = clocks;
         this.interval = context.config().exchangeNanos();
         this.longestPause = Math.min(
-                Math.max(5 * interval / 2, MAX_PAUSE_NANOS),
-                context.config().graceNanos() / MIN_EXCHANGES_PER_GRACE);
+                Math.max(5 * interval / 2, MAX_PAUSE_NANOS), context.config().graceNanos() / MIN_EXCHANGES_PER_GRACE);
         this.hintNanos = 2 * Math.max(interval, periodNanos);
         StateConfig.Mode mode = context.config().mode();
         this.pushes = mode == StateConfig.Mode.PUSH || mode == StateConfig.Mode.PUSH_THEN_PULL;

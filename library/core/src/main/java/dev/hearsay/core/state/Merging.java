@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Decides what happens to an entry that this node receives or writes. It is the only way into the table.
  *
  * <p>An entry is removed for a greater version or for its expiry, never for being old or unknown to others. An entry
- * that has to go for another reason, because it is damaged or stamped ahead of the clock, is first reported with {@link
- * Event.StateSetAside}.
+ * that has to go for another reason, because it is damaged or stamped ahead of the clock, is first reported with
+ * {@link Event.StateSetAside}.
  */
 final class Merging {
     /** The result of a merge. */

@@ -17,7 +17,7 @@ final class OtherClocks {
     /** How many members' clocks are remembered. */
     private static final int KEPT = 7;
 
-    /** How many clocks a verdict needs, if there are that many other members. */
+    /** How many clocks a verdict needs, if there are that many other members. A guess. */
     private static final int MIN_CLOCKS = 3;
 
     private static final long NANOS_PER_MILLI = 1_000_000;

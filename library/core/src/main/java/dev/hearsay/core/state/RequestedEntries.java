@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 final class RequestedEntries {
     static final int MAX_AWAITED = 4096;
 
-    /** How many rounds the node waits for an entry before it asks again. */
+    /** How many rounds the node waits for an entry before it asks again. A guess. */
     private static final int ROUNDS = 3;
 
     /**
      * The wait grows by one step for this many missing entries. Answers are then queued rather than lost, and asking
-     * again would double the queue.
+     * again would double the queue. A guess.
      */
     private static final int CONGESTED = 32;
 

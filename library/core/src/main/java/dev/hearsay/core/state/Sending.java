@@ -51,7 +51,10 @@ final class Sending {
     }
 
     private int room(int packetBytes) {
-        return packetBytes - sizes.packetOverhead() - sizes.of(new Message.State(StateFrame.News.NOTHING)) - FRAMING_BYTES;
+        return packetBytes
+                - sizes.packetOverhead()
+                - sizes.of(new Message.State(StateFrame.News.NOTHING))
+                - FRAMING_BYTES;
     }
 
     /** Returns an entry's size in a message. */

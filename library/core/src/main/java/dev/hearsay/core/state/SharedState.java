@@ -115,8 +115,8 @@ public final class SharedState {
     }
 
     /**
-     * Loads what an earlier process of this member has stored. Call it after {@link #onClock} and before {@link
-     * #start}.
+     * Loads what an earlier process of this member has stored. Call it after {@link #onClock} and before
+     * {@link #start}.
      *
      * @param entries the stored entries
      * @param inStep the stamp up to which others had them as well ({@link Event.StateSynced}); 0 if that is unknown

@@ -29,10 +29,12 @@ final class Spreading {
      */
     private static final double YOUNG_SHARE = 0.1;
 
-    /** A pool is busy while this many entries arrive in the time for which one is spread. */
+    /** A pool is busy while this many entries arrive in the time for which one is spread. A guess. */
     private static final int BUSY_ENTRIES = 64;
 
-    /** Packets of mail in one round. More would spend the writer's budget on copies that others can pass on. */
+    /**
+     * Packets of mail in one round. More would spend the writer's budget on copies that others can pass on. A guess.
+     */
     private static final int MAIL_PACKETS = 4;
 
     /**

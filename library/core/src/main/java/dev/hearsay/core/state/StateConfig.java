@@ -14,8 +14,8 @@ import java.time.Duration;
  *     one less costs some members the time of a fetch. With 0, even the writer only announces
  * @param rounds how often each member pushes or announces a new entry, 1 to 16, default 3. A share of e^(-fanout *
  *     rounds) of the members hears of it only in an exchange
- * @param roundNanos the pause between rounds; default 10 ms. The first round comes after {@link
- *     dev.hearsay.core.Config#forwardDelayNanos()}
+ * @param roundNanos the pause between rounds; default 10 ms. The first round comes after
+ *     {@link dev.hearsay.core.Config#forwardDelayNanos()}
  * @param exchangeNanos how often a member compares its state with another, default 1 s. A comparison costs about 100
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
  * @param bytesPerSecond the most bytes of entries that this node sends in all; default 8 MiB

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A message about shared state. It travels in a packet ({@link dev.hearsay.core.Message.State}), or as the request or
- * reply of a stream ({@link dev.hearsay.core.StreamMessage.StateExchange}). Frames name entries by their {@link
- * Entry#hash}.
+ * reply of a stream ({@link dev.hearsay.core.StreamMessage.StateExchange}). Frames name entries by their
+ * {@link Entry#hash}.
  */
 public sealed interface StateFrame {
 

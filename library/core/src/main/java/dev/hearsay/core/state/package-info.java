@@ -16,8 +16,8 @@
  *   Exchange.onTick ========== what the other misses =======&gt;
  * </pre>
  *
- * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun}, {@link
- * dev.hearsay.core.state.StateVitals}. Everything else here is internal.
+ * <p><b>Public API:</b> {@link dev.hearsay.core.state.StateConfig}, {@link dev.hearsay.core.state.StateOverrun},
+ * {@link dev.hearsay.core.state.StateVitals}. Everything else here is internal.
  */
 @NullMarked
 package dev.hearsay.core.state;

@@ -30,9 +30,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Exchanges the member list with one other member at a time: to join, periodically, and to find out whether a member that
- * failed has come back (a partition that healed). The periodic exchange with a member that can begins with a {@link Digest}:
- * when both believe the same, nothing else is sent, and when not, only what is in the parts that are different.
+ * Exchanges the member list with one other member at a time: to join, periodically, and to find out whether a member
+ * that failed has come back (a partition that healed). A periodic exchange with a Hearsay member begins with a
+ * {@link Digest}. If the lists are equal, nothing else is sent. Otherwise only the parts that differ follow.
  *
  * <pre>
  *   this             partner
@@ -54,12 +54,12 @@ public final class AntiEntropy {
     private final PushPullInterval interval;
 
     /** Exchanges this node began, by stream. */
-    private final Map<Long, Exchange> open = new HashMap<>();
+    private final Map<Long, PendingSync> open = new HashMap<>();
 
     private static final long NO_JOIN = -1;
     private long lastStream;
 
-    /** What an exchange may be answered with: the same as it was asked with. */
+    /** The kind of an exchange's request, which its reply must have too. */
     private enum Kind {
         PUSH_PULL,
         DIGEST,
@@ -67,16 +67,15 @@ public final class AntiEntropy {
     }
 
     /**
-     * The join it serves or {@link #NO_JOIN}, with whom, what the next answer must be, and whether the events that the
-     * answer remembers are to be heard.
+     * An open exchange: its join or {@link #NO_JOIN}, its partner, the kind of the next reply, and whether to deliver
+     * the past events in that reply.
      */
-    private record Exchange(long join, Address with, Kind kind, boolean replay) {
-        static Exchange periodic(Address with, Kind kind) {
-            return new Exchange(NO_JOIN, with, kind, true);
+    private record PendingSync(long join, Address with, Kind kind, boolean replay) {
+        static PendingSync periodic(Address with, Kind kind) {
+            return new PendingSync(NO_JOIN, with, kind, true);
         }
     }
 
-    /** Makes the anti-entropy of a node; {@link #start} begins the periodic exchanges. */
     public AntiEntropy(NodeContext node, Membership membership, DelegateState above) {
         this.node = node;
         this.config = node.config();
@@ -113,13 +112,13 @@ public final class AntiEntropy {
     /**
      * Joins through a seed; answers with an event that carries the join's number.
      *
-     * @param replay whether to hear user events that the seed remembers
+     * @param replay whether to deliver the past user events that the seed remembers
      */
     public void join(long join, Address seed, boolean replay, Outbox out) {
-        begin(new Exchange(join, seed, Kind.PUSH_PULL, replay), true, out);
+        begin(new PendingSync(join, seed, Kind.PUSH_PULL, replay), true, out);
     }
 
-    /** The periodic exchange with a random live member. */
+    /** Begins the periodic exchange with a random live member. */
     public void onPushPullTick(Outbox out) {
         List<Member> partner =
                 Sampling.pickLive(table, 1, random, m -> !node.isSelf(m) && m.state() == MemberState.ALIVE);
@@ -135,9 +134,9 @@ public final class AntiEntropy {
         boolean brief = !interval.young() && node.peers().can(partner.get(0), Peers.Ability.DIFFERENCES);
         out.schedule(interval.next(brief), new Timer.PushPullTick());
         if (brief) {
-            ask(Exchange.periodic(with, Kind.DIGEST), digests.brief(), out);
+            ask(PendingSync.periodic(with, Kind.DIGEST), digests.brief(), out);
         } else {
-            begin(Exchange.periodic(with, Kind.PUSH_PULL), false, out);
+            begin(PendingSync.periodic(with, Kind.PUSH_PULL), false, out);
         }
     }
 
@@ -152,12 +151,12 @@ public final class AntiEntropy {
             return;
         }
         Member chosen = table.at(table.live() + random.below(failed));
-        begin(Exchange.periodic(chosen.address(), Kind.PUSH_PULL), true, out);
+        begin(PendingSync.periodic(chosen.address(), Kind.PUSH_PULL), true, out);
     }
 
     /**
-     * Somebody begins an exchange: answer with what is known before taking over what it says. Also somebody whom this node
-     * cannot merge with is answered: our versions tell him why.
+     * Answers a push/pull with the local list, and then merges the remote one. An incompatible node gets an answer too,
+     * so that it can see why from the versions.
      */
     public void onRequest(long stream, PushPull remote, long now, Outbox out) {
         Claim stranger = stranger(remote.claims(), null);
@@ -176,9 +175,9 @@ public final class AntiEntropy {
         merge(remote, now, out);
     }
 
-    /** The other side of an exchange that this node began. */
+    /** Merges the reply to a push/pull that this node began. */
     public void onReply(long stream, PushPull remote, long now, Outbox out) {
-        Exchange exchange = answered(stream, Kind.PUSH_PULL, out);
+        PendingSync exchange = answered(stream, Kind.PUSH_PULL, out);
         if (exchange == null) {
             return;
         }
@@ -206,26 +205,26 @@ public final class AntiEntropy {
         }
     }
 
-    /** The exchange on that stream, which ends with this answer; null if there is none, or if this is no answer to it. */
-    private @Nullable Exchange answered(long stream, Kind kind, Outbox out) {
-        Exchange exchange = open.remove(stream);
+    /** Ends and returns the exchange on that stream; null if there is none, or if the reply is of the wrong kind. */
+    private @Nullable PendingSync answered(long stream, Kind kind, Outbox out) {
+        PendingSync exchange = open.remove(stream);
         if (exchange == null || exchange.kind == kind) {
             return exchange;
         }
         counters.count(Counter.STREAMS_UNEXPECTED);
-        failed(exchange, StreamFailure.MALFORMED, "another kind of answer than was asked for", out);
+        failed(exchange, StreamFailure.MALFORMED, "the reply is of the wrong kind", out);
         return null;
     }
 
-    /** An exchange that this node began gave nothing. */
+    /** Handles the failure of an exchange that this node began. */
     public void onFailed(long stream, StreamFailure failure, String detail, Outbox out) {
-        Exchange exchange = open.remove(stream);
+        PendingSync exchange = open.remove(stream);
         if (exchange != null) {
             failed(exchange, failure, detail, out);
         }
     }
 
-    private void failed(Exchange exchange, StreamFailure failure, String detail, Outbox out) {
+    private void failed(PendingSync exchange, StreamFailure failure, String detail, Outbox out) {
         counters.count(Counter.PUSH_PULLS_FAILED);
         if (exchange.join != NO_JOIN) {
             out.emit(new Event.SeedFailed(exchange.join, failure, detail));
@@ -233,9 +232,9 @@ public final class AntiEntropy {
     }
 
     /**
-     * Somebody who shows that the other side belongs to a cluster which this node cannot merge with: the member at its
-     * address or, where that is unknown or translated, any live one if there is none that this node could talk to. Null if
-     * it can merge; single members whose versions do not fit are then ignored one by one.
+     * Returns a member which shows that the other side's cluster is incompatible. That is the member at the other
+     * side's address. If the address is unknown or translated, it is any live member, provided that none is compatible.
+     * Returns null if the clusters can merge; single incompatible members are then ignored.
      */
     private @Nullable Claim stranger(List<Claim> claims, @Nullable Address with) {
         Member self = membership.self();
@@ -261,26 +260,26 @@ public final class AntiEntropy {
         return new Event.MergeRefused(stranger.node(), stranger.address(), reason);
     }
 
-    private void begin(Exchange exchange, boolean joining, Outbox out) {
+    private void begin(PendingSync exchange, boolean joining, Outbox out) {
         ask(exchange, local(joining), out);
     }
 
-    private void ask(Exchange exchange, StreamMessage request, Outbox out) {
+    private void ask(PendingSync exchange, StreamMessage request, Outbox out) {
         long stream = ++lastStream;
         open.put(stream, exchange);
         out.open(stream, exchange.with, request);
     }
 
-    /** Somebody asks whether this node believes the same. */
+    /** Answers a digest, with the sums of the parts if the lists differ. */
     public void onDigestRequest(long stream, Digest remote, Outbox out) {
-        // First the clocks, which tell what events are still remembered.
+        // The clocks come first, because they decide which events are still remembered.
         above.hear(remote);
         out.reply(stream, digests.agrees(remote) ? digests.brief() : digests.detailed());
     }
 
-    /** The answer to a digest: nothing to do, or something to exchange. */
+    /** Ends the exchange if the digests agree, and otherwise sends the parts that differ. */
     public void onDigestReply(long stream, Digest remote, Outbox out) {
-        Exchange exchange = answered(stream, Kind.DIGEST, out);
+        PendingSync exchange = answered(stream, Kind.DIGEST, out);
         if (exchange == null) {
             return;
         }
@@ -292,19 +291,19 @@ public final class AntiEntropy {
             counters.count(Counter.PUSH_PULLS_EQUAL);
         } else if (different > parts.length() * Byte.SIZE / 2) {
             // Most of the list would be sent anyway.
-            begin(Exchange.periodic(exchange.with, Kind.PUSH_PULL), false, out);
+            begin(PendingSync.periodic(exchange.with, Kind.PUSH_PULL), false, out);
         } else {
-            ask(Exchange.periodic(exchange.with, Kind.DELTA), local(parts), out);
+            ask(PendingSync.periodic(exchange.with, Kind.DELTA), local(parts), out);
         }
     }
 
-    /** What another believes about members in some parts: answer with the same. */
+    /** Answers a delta with this node's members in the same parts, and merges it. */
     public void onDeltaRequest(long stream, Delta remote, long now, Outbox out) {
         out.reply(stream, local(remote.parts()));
         merge(remote.content(), now, out);
     }
 
-    /** The other side's beliefs about the members in the parts that this node has asked for. */
+    /** Merges the reply to a delta. */
     public void onDeltaReply(long stream, Delta remote, long now, Outbox out) {
         if (answered(stream, Kind.DELTA, out) != null) {
             merge(remote.content(), now, out);

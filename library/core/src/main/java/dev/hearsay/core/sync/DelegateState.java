@@ -18,7 +18,10 @@ import dev.hearsay.core.query.QueryBuffer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** What the layer above memberlist adds to an exchange, and what it takes from one: Serf's, or the application's. */
+/**
+ * Adds the state of the layer above memberlist to an exchange, and merges the other side's. That layer is Serf or the
+ * application.
+ */
 public final class DelegateState {
     private final Delegate delegate;
     private final Membership membership;
@@ -27,7 +30,7 @@ public final class DelegateState {
     private final QueryBuffer queries;
     private final Counters counters;
 
-    /** Serf's parts, which say nothing if the delegate is not Serf. */
+    /** Takes Serf's components, which are used only if the delegate is Serf. */
     public DelegateState(
             Delegate delegate,
             Membership membership,
@@ -43,7 +46,7 @@ public final class DelegateState {
         this.counters = counters;
     }
 
-    /** What goes along with all members; null if there is nothing. */
+    /** Returns the state for a full push/pull; null if there is none. */
     StreamMessage.@Nullable UpperState state(boolean join) {
         if (delegate.serf()) {
             return state(member -> true);
@@ -52,24 +55,24 @@ public final class DelegateState {
         return state.length() == 0 ? null : new StreamMessage.UserState(state);
     }
 
-    /** What goes along with these members: Serf's clocks, their intents, and all events. */
+    /** Returns Serf's clocks, the intents of the selected members, and all events. */
     SerfState state(Predicate<Member> about) {
         Intents.Known known = intents.known(about);
         return new SerfState(
                 intents.time(), known.times(), known.left(), events.time(), queries.time(), events.remembered());
     }
 
-    /** Serf's clocks and the sum of the events, beside sums of beliefs. */
+    /** Returns a digest with those sums of members, Serf's clocks and the sum of the events. */
     Digest digest(long sum, Bytes parts) {
         return new Digest(intents.time(), events.time(), queries.time(), sum, events.sum(), parts);
     }
 
-    /** Whether the other side remembers the same events. */
+    /** Returns whether the other side remembers the same events. */
     boolean agrees(Digest remote) {
         return !delegate.serf() || remote.events() == events.sum();
     }
 
-    /** The clocks of another. */
+    /** Witnesses the other side's clocks. */
     void hear(Digest remote) {
         if (delegate.serf()) {
             intents.hear(remote.time());
@@ -78,14 +81,14 @@ public final class DelegateState {
         }
     }
 
-    /** What the cluster remembers at this moment, which this node is about to join, is no news to the application. */
+    /** Keeps the past events of the cluster that this node is joining from the application. */
     void ignoreEventsOf(PushPull remote) {
         if (delegate.serf() && remote.upper() instanceof SerfState state) {
             events.clock().ignoreBefore(state.eventTime());
         }
     }
 
-    /** Takes over what came with the members of another, which have been merged before. */
+    /** Merges the upper state of a push/pull. Its members must have been merged first. */
     void merge(PushPull remote, long now, Outbox out) {
         if (remote.upper() instanceof SerfState state && delegate.serf()) {
             intents.merge(state, remote.claims(), membership, now, out);

@@ -5,9 +5,9 @@ import dev.hearsay.core.StreamMessage.Digest;
 import dev.hearsay.core.membership.SummedTable;
 
 /**
- * Tells with few bytes whether two nodes believe the same, and about whom not. The members are parted by a hash of their
- * names into about as many parts as an eighth of them, and the sums of the parts are compared: the fewer members a part has,
- * the less is sent about members that are not different, and the more about parts.
+ * Finds out in a few bytes whether two member lists differ, and where. A hash of the name splits the members into parts
+ * of about eight, and the sums of the parts are compared. Smaller parts would mean fewer equal members to send, but
+ * more sums.
  */
 final class Digests {
     private static final int MEMBERS_PER_PART = 8;
@@ -20,12 +20,12 @@ final class Digests {
         this.above = above;
     }
 
-    /** What is believed here, as one sum. */
+    /** Returns a digest with only the total sum. */
     Digest brief() {
         return digest(Bytes.EMPTY);
     }
 
-    /** The same with the sums of the parts. */
+    /** Returns a digest with the sums of the parts as well. */
     Digest detailed() {
         return digest(encode(table.sums(parts(table.size()))));
     }
@@ -34,12 +34,15 @@ final class Digests {
         return above.digest(table.sum(), parts);
     }
 
-    /** Whether the other side believes exactly what this node does, and remembers the same events. */
+    /** Returns whether the other side believes exactly what this node does, and remembers the same events. */
     boolean agrees(Digest remote) {
         return remote.sum() == table.sum() && above.agrees(remote);
     }
 
-    /** Which parts of that digest are different here, one bit each; none if it has no parts, as the other side found no difference. */
+    /**
+     * Returns one bit for each part of that digest, set where the sum here differs. Empty if the digest has no parts,
+     * because the other side found no difference.
+     */
     Bytes differing(Digest remote) {
         if (remote.parts().length() == 0) {
             return Bytes.EMPTY;
@@ -56,13 +59,13 @@ final class Digests {
         return Bytes.adopt(bits);
     }
 
-    /** Whether a member of that name is in one of the parts with a bit. */
+    /** Returns whether the bit for that member's part is set. */
     static boolean within(Bytes bits, String name) {
         int part = SummedTable.part(name, bits.length() * Byte.SIZE);
         return (bits.at(part / Byte.SIZE) >> part % Byte.SIZE & 1) != 0;
     }
 
-    /** How many bits are set. */
+    /** Returns how many bits are set. */
     static int count(Bytes bits) {
         int count = 0;
         for (int i = 0; i < bits.length(); i++) {
@@ -71,7 +74,10 @@ final class Digests {
         return count;
     }
 
-    /** A power of two: an eighth of the members or a little more. */
+    /**
+     * Returns the number of parts: the least power of two that is at least an eighth of the members, within the limits
+     * of a digest.
+     */
     static int parts(int members) {
         int parts = Digest.LEAST_PARTS;
         while (parts < Digest.MOST_PARTS && parts * MEMBERS_PER_PART < members) {

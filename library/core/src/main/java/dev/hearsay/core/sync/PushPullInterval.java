@@ -10,7 +10,10 @@ final class PushPullInterval {
     private static final int UNSTRETCHED_MEMBERS = 32;
     private static final int UNSTRETCHED_LOG2 = 5;
 
-    /** A node is young until it has begun so many periodic exchanges; the first comes after interval / 2^YOUTH. */
+    /**
+     * A node is young until it has begun this many periodic exchanges. The first comes after interval / 2^YOUTH. A
+     * guess.
+     */
     private static final int YOUTH = 5;
 
     private final Config config;
@@ -18,19 +21,19 @@ final class PushPullInterval {
     private final Prng random;
     private int exchanges;
 
-    /** That of a young node. */
+    /** Creates the interval of a young node. */
     PushPullInterval(NodeContext node) {
         this.config = node.config();
         this.table = node.table();
         this.random = node.random();
     }
 
-    /** The node knows the others already. */
+    /** Ends the youth of a node that already knows the others. */
     void skipYouth() {
         exchanges = YOUTH;
     }
 
-    /** One more periodic exchange has begun. */
+    /** Counts a periodic exchange. */
     void begun() {
         exchanges = Math.min(YOUTH, exchanges + 1);
     }
@@ -39,18 +42,18 @@ final class PushPullInterval {
         return exchanges < YOUTH;
     }
 
-    /** Until the first exchange: nanoseconds. */
+    /** Returns the nanoseconds until the first exchange. */
     long first() {
         return young() ? next(false) : random.delayBelow(stretched());
     }
 
     /**
-     * Until the next exchange, in nanoseconds. A young node asks often, each time after twice the pause: of those that joined
-     * along with it, its seed did not know all, and what is missing is squared with each exchange. The pauses vary by half,
-     * so that nodes that started together do not stay in step.
+     * Returns the nanoseconds until the next exchange. A young node starts with short pauses and doubles them. Its seed
+     * did not know all the members that joined at the same time, and each exchange squares the share that is missing.
+     * The pauses vary by half, so that nodes that started together do not stay in step.
      *
-     * @param brief whether the exchange was begun with a digest, which costs the same in any cluster: then the interval is not
-     *     stretched
+     * @param brief whether the exchange was begun with a digest, which costs the same in any cluster: then the interval
+     *     is not stretched
      */
     long next(boolean brief) {
         if (!young()) {
@@ -60,7 +63,7 @@ final class PushPullInterval {
         return pause / 2 + random.delayBelow(pause);
     }
 
-    /** Longer in large clusters, so that the load of an exchange, which grows with n, comes less often (memberlist). */
+    /** Returns the interval, stretched in large clusters because the cost of an exchange grows with n (memberlist). */
     private long stretched() {
         int n = table.live();
         if (n <= UNSTRETCHED_MEMBERS) {

@@ -80,7 +80,7 @@ class DisseminationTest {
 
     @Test
     void newsAboutMembersThatArePrunedAsFastAsTheyComeIsBounded() {
-        int most = Dissemination.LEAST_BOUND;
+        int most = Dissemination.MIN_BOUND;
         for (int i = 0; i < 3 * most; i++) {
             queue.spread(new Message.Dead("pruned" + i, 1, "x"));
         }
@@ -91,7 +91,7 @@ class DisseminationTest {
 
     @Test
     void theBoundGrowsWithTheMembersSoThatNewsAboutAllOfThemFits() {
-        grow(3 * Dissemination.LEAST_BOUND);
+        grow(3 * Dissemination.MIN_BOUND);
         for (int i = 0; i < table.size(); i++) {
             queue.spread(dead("n" + i));
         }
@@ -210,10 +210,10 @@ class DisseminationTest {
 
     @Test
     void intentsAreBoundedAndTheMostSentMakesRoom() {
-        for (int i = 0; i <= Dissemination.LEAST_BOUND; i++) {
+        for (int i = 0; i <= Dissemination.MIN_BOUND; i++) {
             queue.spreadIntent("m" + i, new Message.JoinIntent(1, "m" + i));
         }
-        assertEquals(Dissemination.LEAST_BOUND, queue.size());
+        assertEquals(Dissemination.MIN_BOUND, queue.size());
         assertFalse(queue.spreading(true, "m0"));
         assertEquals(1, counters.get(Counter.UPDATES_DROPPED));
     }
@@ -280,10 +280,10 @@ class DisseminationTest {
 
     @Test
     void userMessagesAreBounded() {
-        for (int i = 0; i <= Dissemination.LEAST_BOUND; i++) {
+        for (int i = 0; i <= Dissemination.MIN_BOUND; i++) {
             queue.spreadUser(null, user());
         }
-        assertEquals(Dissemination.LEAST_BOUND, queue.size());
+        assertEquals(Dissemination.MIN_BOUND, queue.size());
         assertEquals(1, counters.get(Counter.UPDATES_DROPPED));
     }
 

@@ -113,7 +113,7 @@ class AdmissionRulesTest {
                         + "the one it listens on or advertises",
                 error(identity("a", 11)));
         assertEquals(
-                "name 'a_b' breaks the rule for names, which are validated: "
+                "name 'a_b' is refused because names are validated: it "
                         + "must consist of 1 to 128 of A-Z, a-z, 0-9, '-' and '.'",
                 error(identity("a_b", 10)));
     }
