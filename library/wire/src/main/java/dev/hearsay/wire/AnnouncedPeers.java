@@ -5,14 +5,17 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Peers;
 import org.jspecify.annotations.Nullable;
 
-/** Reads from the {@link Trailer} in members' metadata what they can do. Any thread may use it. */
+/** Reads members' abilities from the {@link Trailer} in their metadata. Thread-safe. */
 public final class AnnouncedPeers implements Peers {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int REMEMBERED = 64;
 
     private record Decoded(Bytes meta, Trailer trailer) {}
 
-    /** By the hash of the metadata. A node asks for each packet, and most members have the same. A race only costs a second decoding. */
+    /**
+     * A cache by the hash of the metadata. A node asks for each packet, and most members have equal metadata. A race
+     * only costs a second decoding.
+     */
     private final @Nullable Decoded[] remembered = new Decoded[REMEMBERED];
 
     @Override

@@ -9,8 +9,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member table in front of another that looks at what members announce when it enters: counts what is not understood in
- * the {@link Trailer} of new metadata, once however often it is heard, and notes who cannot read a checksum.
+ * A member table that inspects each member as it enters. It counts unknown records in the {@link Trailer} of new
+ * metadata, once however often that is heard, and remembers which members cannot read a checksum.
  */
 public final class AnnouncementTable extends ForwardingMemberTable {
     /** Since this protocol version memberlist reads a checksum; every release since 2018 announces it. */
@@ -19,13 +19,14 @@ public final class AnnouncementTable extends ForwardingMemberTable {
     private final boolean serf;
     private final DropCounters drops;
 
-    /** Where members listen that cannot read a checksum: as a rule nowhere. At most as many as there are members. */
+    /** The addresses of members that cannot read a checksum. It is usually empty. */
     private final Set<Address> withoutChecksum = new HashSet<>();
 
     /**
-     * Looks at whatever enters that table.
+     * Wraps a table.
      *
-     * @param serf whether the layer above is Serf; otherwise metadata is the application's and nothing is looked for in it
+     * @param serf whether the layer above is Serf; otherwise metadata is the application's and nothing is looked for in
+     *     it
      * @param drops where it counts {@link DropReason#UNKNOWN_TRAILER}
      */
     public AnnouncementTable(MemberTable table, boolean serf, DropCounters drops) {
@@ -34,7 +35,10 @@ public final class AnnouncementTable extends ForwardingMemberTable {
         this.drops = drops;
     }
 
-    /** Whether a packet to that address may have a checksum: only not if a member is known there that cannot read it. */
+    /**
+     * Returns whether a packet to that address may have a checksum. It may, unless a known member there cannot read
+     * one.
+     */
     public boolean readsChecksum(Address to) {
         return withoutChecksum.isEmpty() || !withoutChecksum.contains(to);
     }

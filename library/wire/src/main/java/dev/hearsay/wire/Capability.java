@@ -8,13 +8,13 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a member can do that a member of Serf or memberlist cannot. It says so in its metadata, behind its tags; see
- * {@link Trailer}. The order is that of the bits there: new ones are added at the end, and none is ever reused.
+ * What a member can do that a member of Serf or memberlist cannot. A member announces it in the {@link Trailer} after
+ * its tags. The order is that of the bits there: new ones are added at the end, and none is ever reused.
  */
 public enum Capability {
     /**
-     * It skips extension frames ({@link dev.hearsay.core.Message.Extension}) of versions and kinds it does not know: so they
-     * may be sent to it.
+     * It skips extension frames ({@link dev.hearsay.core.Message.Extension}) of versions and kinds it does not know, so
+     * they may be sent to it.
      */
     EXTENSION_FRAMES("extension-frames"),
 
@@ -52,17 +52,17 @@ public enum Capability {
         return all;
     }
 
-    /** What nodes of this version can do that probe each other, in the order of the bits. Immutable. */
+    /** Returns the capabilities of a node of this release that probes, as an immutable set in the order of the bits. */
     public static Set<Capability> ours() {
         return OURS;
     }
 
-    /** What a node of this version that is configured like that can do, in the order of the bits. Immutable. */
+    /** Returns the capabilities of a node with that configuration, as an immutable set in the order of the bits. */
     public static Set<Capability> ours(Config config) {
         return config.heartbeats().selected() ? WITH_HEARTBEATS : OURS;
     }
 
-    /** The same for a node that may take no part in shared state. Immutable. */
+    /** Returns the capabilities as {@link #ours(Config)} does, but without {@link #STATE} if shared state is off. */
     public static Set<Capability> ours(Config config, StateConfig state) {
         if (state.enabled()) {
             return ours(config);
@@ -72,7 +72,7 @@ public enum Capability {
         return Collections.unmodifiableSet(rest);
     }
 
-    /** The word for it, in lower case. */
+    /** Returns its name in lower case. */
     public String text() {
         return text;
     }

@@ -2,7 +2,7 @@ package dev.hearsay.wire;
 
 import dev.hearsay.core.membership.MemberState;
 
-/** The numbers of memberlist for the states of a member: fixed by the wire, whatever the order of our enum. */
+/** memberlist's numbers for the states of a member. The wire fixes them, whatever the order of our enum. */
 final class ClaimStates {
     private static final MemberState[] BY_NUMBER = {
         MemberState.ALIVE, MemberState.SUSPECT, MemberState.DEAD, MemberState.LEFT

@@ -12,7 +12,7 @@ import dev.hearsay.core.coordinate.FixedPoint;
  * </pre>
  */
 final class CompactAckCodec {
-    /** Stands where Serf has the version of its payload. */
+    /** The first byte, where Serf has the version of its payload. */
     static final int MARK = 0x48;
 
     private static final int COORDINATE = 1 + (3 + Coordinate.DIMENSIONS) * Short.BYTES;
@@ -42,7 +42,7 @@ final class CompactAckCodec {
         }
     }
 
-    /** The ack with the payload in those bytes, which begin with the mark. */
+    /** Decodes the payload in those bytes, which begin with the mark. */
     static Message.Ack read(int sequence, byte[] source, int from, int to) throws WireException {
         boolean located = to - from > COORDINATE;
         int rest = to - from - 1 - (located ? COORDINATE : 0);

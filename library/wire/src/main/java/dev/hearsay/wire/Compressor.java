@@ -1,8 +1,8 @@
 package dev.hearsay.wire;
 
 /**
- * Makes the object of the compression layer, with its kind: the opposite of {@link Decompressor}. Reusable.
- * Not thread-safe.
+ * Writes the compression layer, including its kind byte: the opposite of {@link Decompressor}. Reusable. Not
+ * thread-safe.
  */
 final class Compressor {
     /** The kind, the head of the map, the algorithm, and the key of the compressed bytes. */
@@ -11,9 +11,9 @@ final class Compressor {
     private final LzwWriter lzw = new LzwWriter();
 
     /**
-     * Compresses those bytes where they stand, if that makes them fewer.
+     * Compresses those bytes in place, if that makes them shorter.
      *
-     * @return the position behind them, the same as before if they are left alone
+     * @return their new end, which is unchanged if they were left alone
      */
     int shorten(byte[] bytes, int from, int to) {
         int plain = to - from;

@@ -7,20 +7,23 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The payload of answers to Serf's query about a name that two claim: whom the answering member knows by it. */
+/**
+ * Encodes and decodes the answers to Serf's query about a name conflict. An answer is the member that the sender knows
+ * by that name.
+ */
 public final class ConflictMessages {
     private static final Bytes NOBODY = Bytes.of((byte) Kind.SERF_CONFLICT_ANSWER, (byte) 0xC0);
 
     private ConflictMessages() {}
 
     /**
-     * Who has a name, as far as a member knows.
+     * The holder of a name, as one member knows it.
      *
      * @param status Serf's number: 1 alive, 2 leaving, 3 left, 4 failed
      */
     public record Holder(String name, Address address, Map<String, String> tags, int status, Versions versions) {}
 
-    /** The payload; null for nobody. */
+    /** Encodes an answer; a null holder means that the name is unknown. */
     public static Bytes answer(@Nullable Holder holder) {
         if (holder == null) {
             return NOBODY;
@@ -80,14 +83,14 @@ public final class ConflictMessages {
     }
 
     /**
-     * Where the answering member knows the holder; null if it knows nobody of that name.
+     * Returns the holder's address in an answer; null if the sender does not know the name.
      *
-     * @throws WireException if it is no such answer
+     * @throws WireException if the payload is not such an answer
      */
     public static @Nullable Address read(Bytes payload) throws WireException {
         byte[] bytes = payload.toArray();
         if (bytes.length == 0 || bytes[0] != Kind.SERF_CONFLICT_ANSWER) {
-            throw new WireException(DropReason.UNKNOWN_KIND, "no answer about a name");
+            throw new WireException(DropReason.UNKNOWN_KIND, "not an answer to a name conflict query");
         }
         RawReader in = new RawReader();
         in.reset(bytes, 1, bytes.length);

@@ -3,7 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.coordinate.Coordinate;
 import org.jspecify.annotations.Nullable;
 
-/** What Serf puts into an ack: one byte, the version of its ping, and the map of a network coordinate. Seconds, as doubles. */
+/** The payload of Serf's ack: a version byte, then a network coordinate as a map of doubles, in seconds. */
 final class CoordinateCodec {
     /** Most dimensions that are read; Serf has 8. */
     static final int MAX_DIMENSIONS = 64;
@@ -34,7 +34,7 @@ final class CoordinateCodec {
         map(coordinate, out);
     }
 
-    /** The map alone. */
+    /** Writes the map alone. */
     private static void map(Coordinate coordinate, RawWriter out) {
         out.map(4);
         out.key(Field.ADJUSTMENT);
@@ -50,7 +50,7 @@ final class CoordinateCodec {
         }
     }
 
-    /** The coordinate in those bytes; null if there is none, as from a member of bare memberlist, or of another version. */
+    /** Decodes a coordinate; null if the payload is empty, as on bare memberlist, or has another version. */
     @Nullable Coordinate read(byte[] source, int from, int to) throws WireException {
         if (from == to || source[from] != VERSION) {
             return null;

@@ -1,11 +1,11 @@
 package dev.hearsay.wire;
 
 /**
- * The object of the compression layer: a map of an algorithm, which has to be LZW, and compressed bytes (memberlist
- * {@code compress}). Hands out what they expand to piece by piece; the caller sets the bound. Reusable. Not thread-safe.
+ * Reads the compression layer: a map with an algorithm, which must be LZW, and the compressed bytes (memberlist
+ * {@code compress}). It expands them piece by piece, and the caller enforces the bound. Reusable. Not thread-safe.
  */
 final class Decompressor {
-    /** Its number on the wire. */
+    /** The algorithm's number on the wire. */
     static final int LZW = 0;
 
     private final RawReader in = new RawReader();
@@ -32,7 +32,7 @@ final class Decompressor {
         return length;
     }
 
-    /** Expands into the target between the two positions; the number of bytes written, 0 at the end. */
+    /** Expands into the target between the two positions. Returns the number of bytes written, 0 at the end. */
     int read(byte[] target, int from, int to) throws WireException {
         return lzw.read(target, from, to);
     }

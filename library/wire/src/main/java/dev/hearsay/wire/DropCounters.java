@@ -9,7 +9,7 @@ package dev.hearsay.wire;
 public final class DropCounters {
     private final long[] values = new long[DropReason.values().length];
 
-    /** The values as they are now. */
+    /** Returns the values as they are now. */
     public DropCounters copy() {
         DropCounters copy = new DropCounters();
         System.arraycopy(values, 0, copy.values, 0, values.length);
@@ -21,12 +21,12 @@ public final class DropCounters {
         values[reason.ordinal()]++;
     }
 
-    /** The number since this object was made. */
+    /** Returns the count since this object was made. */
     public long get(DropReason reason) {
         return values[reason.ordinal()];
     }
 
-    /** All reasons together. */
+    /** Returns the sum over all reasons. */
     public long total() {
         long sum = 0;
         for (long value : values) {
@@ -35,7 +35,10 @@ public final class DropCounters {
         return sum;
     }
 
-    /** The reasons that occurred, with their numbers: {@code CHECKSUM=2 LABELLED=7}; empty if nothing was dropped. */
+    /**
+     * Returns the reasons that occurred, with their counts: {@code CHECKSUM=2 LABELLED=7}; empty if nothing was
+     * dropped.
+     */
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder();

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * what is sent; version 0, of old senders, pads the plaintext. Nothing protects against replay (memberlist's
  * {@code encryptPayload}); random nonces are safe for some 2^32 messages under one key.
  *
- * <p>Keeps a cipher for each key, because a cipher that changes its key expands it anew. Not thread-safe.
+ * <p>Keeps a cipher for each key, because changing a cipher's key repeats the key expansion. Not thread-safe.
  */
 final class Encryption {
-    /** What it adds to a plaintext. */
+    /** The bytes that encryption adds to a plaintext. */
     static final int OVERHEAD = 1 + 12 + 16;
-    /** Instead of a length. */
+    /** Returned instead of a length when no key decrypts the bytes. */
     static final int NO_KEY_FITS = -1;
     /** memberlist's text for that. */
     static final String NO_KEY_FITS_TEXT = "No installed keys could decrypt the message";
@@ -31,7 +31,7 @@ final class Encryption {
     private static final int TAG = 16;
     private static final int PADDED = 0;
     private static final int UNPADDED = 1;
-    private static final int PADDING_MOST = 16;
+    private static final int MAX_PADDING = 16;
 
     private final Nonces nonces;
     private final byte[] nonce = new byte[NONCE];
@@ -46,12 +46,12 @@ final class Encryption {
             try {
                 return new Key(new SecretKeySpec(key.secret(), "AES"), Cipher.getInstance("AES/GCM/NoPadding"));
             } catch (GeneralSecurityException e) {
-                throw new IllegalStateException("there is no AES-GCM", e);
+                throw new IllegalStateException("this JVM has no AES-GCM cipher", e);
             }
         }
     }
 
-    /** With nonces from the system's secure source. */
+    /** Takes nonces from the system's secure random source. */
     Encryption() {
         this(new SecureRandom()::nextBytes);
     }
@@ -61,18 +61,18 @@ final class Encryption {
     }
 
     /**
-     * Whether the bytes can be an encrypted packet: they begin with an encryption version, and none is shorter. A ping and
-     * an indirect ping can, too.
+     * Returns whether the bytes may be an encrypted packet: they begin with an encryption version, and are long enough.
+     * A ping or an indirect ping may pass this test too.
      */
     static boolean possible(byte[] source, int from, int to) {
         return to - from >= OVERHEAD && (source[from] == PADDED || source[from] == UNPADDED);
     }
 
     /**
-     * Encrypts with the primary key, in place: the plaintext stands {@link #HEAD} bytes behind the start, and has room for
-     * the tag behind its end. The header, which may be empty, and the label are authenticated with it.
+     * Encrypts in place with the primary key. The plaintext begins {@link #HEAD} bytes after the start, and is followed
+     * by room for the tag. The header, which may be empty, and the label are authenticated with it.
      *
-     * @return the position behind the tag
+     * @return the position after the tag
      */
     int encrypt(Keyring with, byte[] bytes, int start, int end, int headerLength, byte[] label) {
         use(with);
@@ -89,8 +89,8 @@ final class Encryption {
     }
 
     /**
-     * Decrypts with whichever key fits what is {@link #possible}. The header in front of the bytes, which may be empty, and
-     * the label were authenticated with them.
+     * Decrypts bytes that have passed {@link #possible}, with whichever key fits. The header in front of the bytes,
+     * which may be empty, and the label were authenticated with them.
      *
      * @param target gets the plaintext from its start; has room for as many bytes as there are
      * @return the length of the plaintext, or {@link #NO_KEY_FITS}: encrypted with another key, or changed on the way
@@ -117,13 +117,13 @@ final class Encryption {
     /** PKCS #7: each of the 1 to 16 bytes added tells how many they are. */
     private static int withoutPadding(byte[] plain, int length) throws WireException {
         int padding = length == 0 ? 0 : plain[length - 1];
-        if (padding < 1 || padding > Math.min(length, PADDING_MOST)) {
+        if (padding < 1 || padding > Math.min(length, MAX_PADDING)) {
             throw new WireException(DropReason.MALFORMED, "the plaintext does not end in a padding");
         }
         return length - padding;
     }
 
-    @SuppressWarnings("ReferenceEquality") // An equal keyring that is another object costs one more round, no more.
+    @SuppressWarnings("ReferenceEquality") // An equal keyring in another object only costs new ciphers once.
     private void use(Keyring with) {
         if (with != keyring) {
             keyring = with;

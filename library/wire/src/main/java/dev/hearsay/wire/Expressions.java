@@ -3,7 +3,10 @@ package dev.hearsay.wire;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 
-/** All that needs re2j to be loaded: where an application has excluded it, {@link QueryFilters} goes on without expressions. */
+/**
+ * Isolates the code that loads re2j, so that {@link QueryFilters} still works without expressions if an application
+ * excludes it.
+ */
 final class Expressions {
     private Expressions() {}
 

@@ -3,8 +3,8 @@ package dev.hearsay.wire;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Every key of the maps that memberlist and Serf send, the names of Go's struct fields, exactly; and of our own frames. Listed
- * in ascending order of their bytes, which is the order they are sent in.
+ * The keys of all maps on the wire: the exact names of the Go struct fields of memberlist and Serf, and those of our
+ * own frames. They are listed in ascending byte order, which is the order in which they are sent.
  */
 enum Field {
     ADDR("Addr"),
@@ -81,14 +81,14 @@ enum Field {
         return 1 + key.length;
     }
 
-    /** Writes the key with its header and returns the position behind it. */
+    /** Writes the key with its header, and returns the position after it. */
     int write(byte[] target, int from) {
         target[from] = (byte) (0xA0 | key.length);
         System.arraycopy(key, 0, target, from + 1, key.length);
         return from + size();
     }
 
-    /** Whether those bytes are this key, without its header. */
+    /** Returns whether those bytes are this key, without its header. */
     boolean is(byte[] source, int from, int length) {
         if (length != key.length) {
             return false;
@@ -101,12 +101,12 @@ enum Field {
         return true;
     }
 
-    /** The set of this field alone, of 64 at most; sets are joined with {@code |}. */
+    /** Returns this field as a bit set, which limits the enum to 64 fields. Sets are joined with {@code |}. */
     long bit() {
         return 1L << ordinal();
     }
 
-    /** The name as memberlist spells it. */
+    /** Returns the name as memberlist spells it. */
     @Override
     public String toString() {
         return new String(key, StandardCharsets.US_ASCII);

@@ -8,9 +8,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The fields of one map, as memberlist understands maps: keys in any order, unknown ones skipped, the last of equal ones
- * counts, missing ones and nil are the zero value. Holds positions, not copies: nothing is allocated before a bound has
- * been checked. Reusable; valid until the next {@link #read}.
+ * The fields of one map, as memberlist understands maps: keys in any order, unknown ones skipped, the last of
+ * duplicates counts, and a missing field or nil is the zero value. Holds positions, not copies: nothing is allocated
+ * before a bound has been checked. Reusable; valid until the next {@link #read}.
  */
 final class Fields {
     private static final Field[] ALL = Field.values();
@@ -43,7 +43,7 @@ final class Fields {
         }
     }
 
-    /** A number from 0 to the bound. */
+    /** Reads a number from 0 to the bound. */
     long number(Field field, long most) throws WireException {
         long value = plain(field, RawReader.Type.NUMBER, "a number");
         if (value < 0 || value > most) {
@@ -52,7 +52,7 @@ final class Fields {
         return value;
     }
 
-    /** An unsigned number of 32 bits. */
+    /** Reads an unsigned number of 32 bits. */
     long u32(Field field) throws WireException {
         return number(field, 0xFFFFFFFFL);
     }
@@ -63,7 +63,7 @@ final class Fields {
         return plain(field, type == RawReader.Type.NUMBER ? type : RawReader.Type.BOOL, "true or false") != 0;
     }
 
-    /** A number with a fraction, or without. */
+    /** Reads a number with a fraction, or without. */
     double real(Field field) throws WireException {
         RawReader.Type type = type(field);
         if (type == RawReader.Type.NUMBER) {
@@ -72,18 +72,18 @@ final class Fields {
         return Double.longBitsToDouble(plain(field, RawReader.Type.REAL, "a number"));
     }
 
-    /** A member's name, which may be empty. */
+    /** Reads a member's name, which may be empty. */
     String name(Field field) throws WireException {
         return text(field, Limits.NAME_BYTES);
     }
 
-    /** A text of so many bytes of UTF-8 at most, which may be empty. */
+    /** Reads a text of at most {@code most} bytes of UTF-8, which may be empty. */
     String text(Field field, int most) throws WireException {
         int length = length(field, most);
         return wellFormed(field, length == 0 ? "" : Utf8.strict(in.source(), starts[field.ordinal()], length));
     }
 
-    /** The same of a text that is often the one before. */
+    /** Reads a text that is often the same as the last one. */
     String text(Field field, int most, RepeatedText last) throws WireException {
         int length = length(field, most);
         return wellFormed(field, length == 0 ? "" : last.decode(in.source(), starts[field.ordinal()], length));
@@ -96,7 +96,7 @@ final class Fields {
         return text;
     }
 
-    /** The name of somebody: not empty. */
+    /** Reads a member's name, which must not be empty. */
     String someone(Field field) throws WireException {
         String name = name(field);
         if (name.isEmpty()) {
@@ -105,13 +105,13 @@ final class Fields {
         return name;
     }
 
-    /** A text for people: cut at the bound instead of refused, and whatever is not UTF-8 replaced. */
+    /** Reads a text for people. It is cut at the bound instead of refused, and malformed UTF-8 is replaced. */
     String prose(Field field, int most) throws WireException {
         int length = Math.min(length(field, Integer.MAX_VALUE), most);
         if (length == 0) {
             return "";
         }
-        // Cut once more: what replaces a byte that is no UTF-8 takes three.
+        // Cut again, because the replacement for a malformed byte takes three bytes.
         return Utf8.cut(new String(in.source(), starts[field.ordinal()], length, StandardCharsets.UTF_8), most);
     }
 
@@ -121,7 +121,7 @@ final class Fields {
         return length == 0 ? Bytes.EMPTY : Bytes.adopt(Arrays.copyOfRange(in.source(), start, start + length));
     }
 
-    /** Eight bytes, the highest first. */
+    /** Reads a byte string of eight bytes as a big-endian number. */
     long u64(Field field) throws WireException {
         int length = length(field, Long.BYTES);
         if (length != Long.BYTES) {
@@ -130,7 +130,7 @@ final class Fields {
         return RawReader.unsigned(in.source(), starts[field.ordinal()], Long.BYTES);
     }
 
-    /** An address in two fields; the IP address has to be there. */
+    /** Reads an address in two fields; the IP address has to be there. */
     Address address(Field ip, Field port) throws WireException {
         int length = length(ip, 16);
         if (length != 4 && length != 16) {
@@ -139,12 +139,12 @@ final class Fields {
         return Address.of(in.source(), starts[ip.ordinal()], length, (int) number(port, 0xFFFF));
     }
 
-    /** An address that may be absent: without bytes, or without a port. */
+    /** Reads an address that may be absent: without bytes, or without a port. */
     @Nullable Address optionalAddress(Field ip, Field port) throws WireException {
         return length(ip, 16) == 0 || number(port, 0xFFFF) == 0 ? null : address(ip, port);
     }
 
-    /** The six versions; all zero, which nobody believes, if there are none. */
+    /** Reads the six versions. If they are missing, all are zero, which is not plausible. */
     Versions versions() throws WireException {
         int length = length(Field.VERSIONS, 6);
         if (length == 0) {
@@ -166,7 +166,7 @@ final class Fields {
         return versions.equals(Versions.SERF) ? Versions.SERF : versions;
     }
 
-    /** Sets the reader before a map or an array; false if the field is absent. */
+    /** Positions the reader at a map or an array; false if the field is absent. */
     boolean enter(Field field) throws WireException {
         RawReader.Type type = type(field);
         if (type == RawReader.Type.NIL) {
@@ -179,7 +179,7 @@ final class Fields {
         return true;
     }
 
-    /** Where in the source a byte string begins; of no meaning if its length is 0. */
+    /** Returns where a byte string begins in the source; undefined if its length is 0. */
     int start(Field field) {
         return starts[field.ordinal()];
     }
@@ -216,7 +216,7 @@ final class Fields {
         }
     }
 
-    /** The length of a byte string, which begins at {@link #start}. */
+    /** Returns the length of a byte string, which begins at {@link #start}. */
     int length(Field field, int most) throws WireException {
         int length = (int) plain(field, RawReader.Type.RAW, "a byte string");
         if (length > most) {

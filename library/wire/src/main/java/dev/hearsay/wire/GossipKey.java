@@ -5,7 +5,7 @@ import java.util.Base64;
 
 /**
  * A secret that all members of an encrypted cluster share: 16, 24 or 32 bytes for AES-128, AES-192 or AES-256
- * (memberlist and Serf accept the same). Equal if the bytes are. Says nothing of itself in logs.
+ * (memberlist and Serf accept the same). Equal if the bytes are. {@link #toString} does not reveal it.
  */
 public final class GossipKey {
     private final byte[] secret;
@@ -42,12 +42,12 @@ public final class GossipKey {
         return new GossipKey(secret);
     }
 
-    /** The key in Serf's form. It is the secret itself: not for logs. */
+    /** Returns the key in Serf's form. This is the secret itself, so keep it out of logs. */
     public String toBase64() {
         return Base64.getEncoder().encodeToString(secret);
     }
 
-    /** The bytes themselves: not to be written to. */
+    /** Returns the bytes without a copy. The caller must not change them. */
     byte[] secret() {
         return secret;
     }

@@ -18,7 +18,7 @@ public final class KeyMessages {
     private KeyMessages() {}
 
     /**
-     * What a member says to a query about keys.
+     * A member's answer to a query about keys.
      *
      * @param keys all keys it has, in Base64; none unless it was asked for them
      * @param message for people; empty if there is nothing to say
@@ -27,12 +27,12 @@ public final class KeyMessages {
      */
     public record Answer(List<String> keys, String message, String primaryKey, boolean result) {}
 
-    /** The payload of a query that is about that key. */
+    /** Returns the payload of a query that is about that key. */
     public static Bytes request(GossipKey key) {
         return request(key.secret());
     }
 
-    /** The payload of a query that asks for all keys. */
+    /** Returns the payload of a query that asks for all keys. */
     public static Bytes listRequest() {
         return request(new byte[0]);
     }
@@ -47,9 +47,9 @@ public final class KeyMessages {
     }
 
     /**
-     * The key that a query is about.
+     * Decodes the key that a query is about.
      *
-     * @throws WireException if it is none
+     * @throws WireException if the payload has no valid key
      */
     public static GossipKey readRequest(Bytes payload) throws WireException {
         Fields fields = fields(payload, Kind.SERF_KEY_REQUEST, Field.KEY.bit());
@@ -60,7 +60,7 @@ public final class KeyMessages {
         }
     }
 
-    /** The payload of an answer. */
+    /** Returns the payload of an answer. */
     public static Bytes answer(Answer answer) {
         int size = 2
                 + Field.KEYS.size()
@@ -94,9 +94,9 @@ public final class KeyMessages {
     }
 
     /**
-     * What a member answers.
+     * Decodes an answer.
      *
-     * @throws WireException if it is no such answer
+     * @throws WireException if the payload is not such an answer
      */
     public static Answer readAnswer(Bytes payload) throws WireException {
         RawReader in = new RawReader();
@@ -112,7 +112,8 @@ public final class KeyMessages {
                 int start = in.position();
                 String key = length > KEY_TEXT_BYTES ? null : Utf8.strict(in.source(), start, length);
                 if (key == null) {
-                    throw new WireException(DropReason.MALFORMED, "no key in the list of keys");
+                    throw new WireException(
+                            DropReason.MALFORMED, "an entry in the list of keys is too long or not UTF-8");
                 }
                 keys.add(key);
                 in.position(start + length);

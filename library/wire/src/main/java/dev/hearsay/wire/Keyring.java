@@ -12,7 +12,7 @@ import java.util.List;
  * @param keys the primary key first; no key twice; 1 to {@link #MAX_KEYS}
  */
 public record Keyring(List<GossipKey> keys) {
-    /** Most keys: what nobody can decrypt costs one try with each of them. A rotation needs two. */
+    /** The limit on keys, because a packet that no key decrypts costs a try with each. A rotation needs two. */
     public static final int MAX_KEYS = 32;
 
     /**
@@ -33,18 +33,19 @@ public record Keyring(List<GossipKey> keys) {
         }
     }
 
-    /** A keyring of these keys, the primary one first. */
+    /** Returns a keyring of these keys, the primary one first. */
     public static Keyring of(GossipKey... keys) {
         return new Keyring(List.of(keys));
     }
 
-    /** The key that encrypts. */
+    /** Returns the key that encrypts. */
     public GossipKey primary() {
         return keys.get(0);
     }
 
     /**
-     * With this key added as one that decrypts (Serf {@code install-key}); unchanged if it is there already.
+     * Returns a keyring with this key added for decryption (Serf {@code install-key}); unchanged if it is there
+     * already.
      *
      * @throws IllegalArgumentException if there are {@link #MAX_KEYS} already
      */
@@ -58,7 +59,7 @@ public record Keyring(List<GossipKey> keys) {
     }
 
     /**
-     * With this key as the one that encrypts (Serf {@code use-key}); the others stay.
+     * Returns a keyring with this key as the primary one (Serf {@code use-key}); the others stay.
      *
      * @throws IllegalArgumentException if it is not in the keyring
      */
@@ -73,7 +74,7 @@ public record Keyring(List<GossipKey> keys) {
     }
 
     /**
-     * Without this key (Serf {@code remove-key}); unchanged if it is not there.
+     * Returns a keyring without this key (Serf {@code remove-key}); unchanged if it is not there.
      *
      * @throws IllegalArgumentException if it is the primary one
      */

@@ -1,6 +1,6 @@
 package dev.hearsay.wire;
 
-/** The first byte of every message: memberlist's {@code messageType}, and Serf's behind {@link #USER}. */
+/** The first byte of every message: memberlist's {@code messageType}, and Serf's after {@link #USER}. */
 final class Kind {
     static final int PING = 0;
     static final int INDIRECT_PING = 1;
@@ -18,7 +18,7 @@ final class Kind {
     static final int REFUSAL = 13;
     static final int LABEL = 0xF4;
 
-    /** Ours, at the start of a stream: it is a link. */
+    /** Hearsay's own kind, at the start of a stream that is a link. */
     static final int LINK = 0x4C;
 
     static final int SERF_LEAVE = 0;
@@ -32,7 +32,7 @@ final class Kind {
     static final int SERF_KEY_ANSWER = 8;
     static final int SERF_RELAY = 9;
 
-    /** Behind {@link #USER}, where Serf has no such kind: an extension frame. */
+    /** Follows {@link #USER} and begins an extension frame. Serf has no such kind. */
     static final int HEARSAY = 0x48;
 
     /** The version of the extension frames that this program writes. */
@@ -44,7 +44,7 @@ final class Kind {
     /** In an extension frame of version 1, in a stream: a digest. */
     static final int EXTENSION_DIGEST = 2;
 
-    /** In an extension frame of version 1, in a stream: a delta, whose push/pull follows behind the frame. */
+    /** In an extension frame of version 1, in a stream: a delta, whose push/pull follows the frame. */
     static final int EXTENSION_DELTA = 3;
 
     /** In an extension frame of version 1, in a packet: heartbeats. */

@@ -3,22 +3,21 @@ package dev.hearsay.wire;
 import java.util.Arrays;
 
 /**
- * The outermost layer: a kind byte, a length of 1 to 255, the label (memberlist since 0.3.0). In front of every packet; in
- * a stream only in front of what its opener sends: a reply has none. The label itself is part of what encryption
- * authenticates, also in replies.
+ * The outermost layer: a kind byte, a length of 1 to 255, the label (memberlist since 0.3.0). It precedes every packet,
+ * and a stream's request but not its reply. Encryption authenticates the label, in replies too.
  */
 final class LabelHeader {
     private static final int HEAD = 2;
 
     private LabelHeader() {}
 
-    /** Bytes it takes; 0 without a label. */
+    /** Returns the header's length; 0 without a label. */
     static int size(WireConfig config) {
         int length = config.labelBytes().length;
         return length == 0 ? 0 : HEAD + length;
     }
 
-    /** Writes it, if there is a label, and returns the position behind. */
+    /** Writes the header, if there is a label, and returns the position after it. */
     static int write(WireConfig config, byte[] target, int at) {
         byte[] label = config.labelBytes();
         if (label.length == 0) {
@@ -31,7 +30,7 @@ final class LabelHeader {
     }
 
     /**
-     * Holds the header at the front of those bytes, of which there is at least one, against our label.
+     * Checks the header at the front of those bytes against our label. There must be at least one byte.
      *
      * @return how many bytes it takes, perhaps 0; negative if there are too few to tell
      * @throws WireException if the label is not the one we accept
@@ -59,7 +58,7 @@ final class LabelHeader {
         }
         int start = from + HEAD;
         if (!Arrays.equals(ours, 0, ours.length, source, start, start + length)) {
-            // Neither label is told: this text goes back to a stranger.
+            // Name neither label: this text goes back to a stranger.
             throw new WireException(
                     DropReason.WRONG_LABEL,
                     ours.length == 0 ? "a cluster label, but this cluster has none" : "the label of another cluster");

@@ -3,7 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Identity;
 
 /**
- * Every bound of the wire formats, by name. A decoded length or count is held against its bound before anything is
+ * Every bound of the wire formats, by name. A decoded length or count is checked against its bound before anything is
  * allocated for it; what is above is dropped as {@link DropReason#TOO_LONG} unless said otherwise.
  */
 public final class Limits {
@@ -20,8 +20,9 @@ public final class Limits {
     public static final int PARTS_RECEIVED = 255;
 
     /**
-     * Most parts of one packet, all its compounds together: four times what a plain compound can have. Those behind are
-     * dropped. Without it a packet of 2 KiB, compressed, holds 60,000 parts, each of which costs an object or an error.
+     * Most parts of one packet, all its compounds together: four times what a plain compound can have. Further parts
+     * are dropped. Without this limit, a compressed packet of 2 KiB could hold 60,000 parts, each of which costs an
+     * object or an error.
      */
     public static final int PACKET_PARTS = 1024;
 
@@ -49,7 +50,7 @@ public final class Limits {
     /** Most Lamport times whose events a push/pull may hold (Serf sends 512 places). */
     public static final int EVENT_PLACES = 4096;
 
-    /** Most user events in a push/pull; what is behind them is dropped as {@link DropReason#BAD_RECORD}, one by one. */
+    /** Most user events in a push/pull; further ones are dropped as {@link DropReason#BAD_RECORD}, one by one. */
     public static final int EVENTS = 1 << 16;
 
     /** Longest part of an entry of shared state that this version does not understand, in bytes. */
@@ -82,13 +83,13 @@ public final class Limits {
      */
     public static final int PACKET_EXPANDED_BYTES = 4 * (64 << 10);
 
-    /** A compressed stream may expand to so many bytes, about 8,000 members, whatever its length. */
+    /** Any compressed stream may expand to this many bytes, about 8,000 members. */
     public static final int STREAM_EXPANDED_FREELY = 1 << 20;
 
     /**
-     * Beyond {@link #STREAM_EXPANDED_FREELY} a stream may expand to so many times its compressed bytes, and never to more
-     * than {@link #STREAM_BYTES}; above is a {@link DropReason#BOMB}. Members compress to a fourth or a tenth; LZW at its
-     * worst, to less than a thousandth.
+     * Beyond {@link #STREAM_EXPANDED_FREELY} a stream may expand to this many times its compressed size, and never
+     * beyond {@link #STREAM_BYTES}. More is a {@link DropReason#BOMB}. Member lists compress by a factor of 4 to 10,
+     * while LZW can exceed 1,000.
      */
     public static final int STREAM_EXPANSION = 64;
 

@@ -10,14 +10,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of a link on the wire: a greeting, then records. A record holds chunks, each behind its length of four bytes. The settings are read for
- * each record, so keys can change while the link is open. Not thread-safe, and of no use after a {@link WireException}.
+ * One end of a link on the wire: a greeting, then records. A record holds chunks, each preceded by its length in four
+ * bytes. The settings are read for each record, so keys can change while the link is open. Not thread-safe, and of no
+ * use after a {@link WireException}.
  */
 public final class LinkCodec {
     /** The bytes in front of a record's content. */
     public static final int HEADER_BYTES = 4;
 
-    /** The most bytes that sealing adds behind the content. */
+    /** The most bytes that sealing adds after the content. */
     public static final int TRAILER_BYTES = LinkCipher.TAG_BYTES;
 
     /** The most bytes of content in a record. */
@@ -59,7 +60,7 @@ public final class LinkCodec {
         return bytes;
     }
 
-    /** Whether the peer's greeting has arrived, so that records can be sealed. */
+    /** Returns whether the peer's greeting has arrived, so that records can be sealed. */
     public boolean greeted() {
         return in != null;
     }
@@ -109,7 +110,7 @@ public final class LinkCodec {
         }
     }
 
-    /** The length of what starts there, as far as the available bytes tell. */
+    /** Returns the length of what starts there, as far as the available bytes tell. */
     private int needed(ByteBuffer bytes, int start, int available) throws WireException {
         if (!greeted()) {
             return GREETING_BYTES;

@@ -2,11 +2,12 @@ package dev.hearsay.wire;
 
 /**
  * Expands LZW as Go's {@code compress/lzw} writes it in LSB order with 8-bit literals, which is memberlist's only
- * compression (Welch, "A Technique for High-Performance Data Compression", 1984; the variant of GIF). Codes have 9 to 12
- * bits, lowest first; 256 clears the table, 257 ends. When the table is full and nobody clears it, it stays as it is.
+ * compression (Welch, "A Technique for High-Performance Data Compression", 1984; the variant of GIF). Codes have 9 to
+ * 12 bits, lowest first; 256 clears the table, 257 ends. When the table is full and nobody clears it, it stays as it
+ * is.
  *
- * <p>Expands piece by piece into what the caller offers: whatever the input claims, this allocates nothing.
- * Reusable. Not thread-safe.
+ * <p>It expands piece by piece into the caller's buffer, and allocates nothing whatever the input claims. Reusable. Not
+ * thread-safe.
  */
 final class LzwReader {
     private static final int CLEAR = 256;
@@ -34,7 +35,7 @@ final class LzwReader {
     private int width;
     /** The lowest code that has no string yet. */
     private int free;
-    /** The code before this one; negative behind a clear, where none is. */
+    /** The previous code; negative after a clear. */
     private int previous;
 
     private boolean ended;
@@ -92,7 +93,7 @@ final class LzwReader {
     private void expand(int code) throws WireException {
         boolean unfinished = code == free && previous >= 0;
         if (code >= free && !unfinished) {
-            throw new WireException(DropReason.MALFORMED, "the LZW code " + code + " has no meaning yet");
+            throw new WireException(DropReason.MALFORMED, "the LZW code " + code + " is not defined yet");
         }
         // The code that is about to be defined: the previous string and, once more, its first byte, known at the end.
         int from = unfinished ? CODES - 1 : CODES;

@@ -4,7 +4,8 @@ import java.util.Arrays;
 
 /**
  * Compresses as Go's {@code compress/lzw} does in LSB order with 8-bit literals, bit for bit: the opposite of
- * {@link LzwReader}. It begins with a clear, and clears again instead of giving away code 4095. Reusable. Not thread-safe.
+ * {@link LzwReader}. It begins with a clear, and clears again instead of assigning code 4095. Reusable. Not
+ * thread-safe.
  */
 final class LzwWriter {
     private static final int CLEAR = 256;
@@ -26,13 +27,13 @@ final class LzwWriter {
     private int bits;
     private int bitCount;
     private int width;
-    /** The code given away last; {@link #END} if none was. */
+    /** The code assigned last; {@link #END} if none was. */
     private int last;
 
     /**
-     * Compresses those bytes into {@link #bytes}, unless they take more than so many.
+     * Compresses those bytes into {@link #bytes}.
      *
-     * @return how many they take; negative if more than {@code most}
+     * @return the compressed length; negative if it would exceed {@code most}
      */
     int compress(byte[] source, int from, int to, int most) {
         length = 0;
@@ -73,12 +74,12 @@ final class LzwWriter {
         return length > most ? -1 : length;
     }
 
-    /** What was compressed last, from the start of the array. */
+    /** Returns what was compressed last, from the start of the array. */
     byte[] bytes() {
         return out;
     }
 
-    /** Where the key is, or the empty place where it belongs. */
+    /** Returns the key's place, or the empty place where it belongs. */
     private int find(int key) {
         int place = (key * 0x9E3779B1) >>> (32 - TABLE_BITS);
         while (table[place] != 0 && table[place] >>> CODE_BITS != key) {
@@ -87,7 +88,7 @@ final class LzwWriter {
         return place;
     }
 
-    /** Gives the next code away, {@link #last}; false if there was none left and all were taken back. */
+    /** Assigns the next code, {@link #last}. Returns false if none was left, and the table was cleared instead. */
     private boolean advance() {
         last++;
         if (last == 1 << width) {

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What messages take on the wire of memberlist, exactly, by arithmetic: it encodes nothing and allocates nothing. It
- * also runs in a browser, where the simulator needs it. Any thread may use it.
+ * Computes the exact size of messages in memberlist's format, without encoding or allocating anything. It also runs in
+ * a browser, where the simulator needs it. Thread-safe.
  */
 public final class MemberlistSizes implements Sizes {
     /** A kind byte and the header of a map with less than 16 entries. */
@@ -43,7 +43,7 @@ public final class MemberlistSizes implements Sizes {
     /** Without memberlist's kind byte; the map's header is one byte. */
     private static final int GUARD = EXTENSION - 1 + 1 + Field.INCARNATION.size() + Field.NODE.size();
 
-    /** Likewise; each of the two sums has eight bytes and a header of one. */
+    /** A digest without memberlist's kind byte. Each of the two sums has eight bytes and a header of one. */
     private static final int DIGEST = EXTENSION
             + Field.EVENT_TIME.size()
             + Field.TIME.size()
@@ -84,8 +84,8 @@ public final class MemberlistSizes implements Sizes {
                     + sequence(ack.sequence())
                     + (ack.compact() ? raw(CompactAckCodec.size(ack)) : coordinate(ack.coordinate()));
         } else if (message instanceof Message.UserEvent event) {
-            // By its class: before Java 23, threads that test one class against two interfaces fight over a cache line
-            // (JDK-8180450).
+            // Test the class, not an interface: before Java 23, threads that test one class against two interfaces
+            // fight over a cache line (JDK-8180450).
             return 1 + SerfSizes.of(event);
         } else if (message instanceof Message.Compound compound) {
             int total = perCompound();
@@ -115,19 +115,19 @@ public final class MemberlistSizes implements Sizes {
         return of(message) + packetOverhead() - checksum;
     }
 
-    /** What encryption and the label add, and the checksum header, which a packet has or has not. */
+    /** Returns what encryption, the label and a checksum header add. Not every packet has the checksum. */
     @Override
     public int packetOverhead() {
         return configs.get().packetOverhead();
     }
 
-    /** Its length. */
+    /** Returns the bytes of a part's length. */
     @Override
     public int perPart() {
         return 2;
     }
 
-    /** The kind byte and the number of parts. */
+    /** Returns the bytes of the kind and of the number of parts. */
     @Override
     public int perCompound() {
         return 2;
@@ -162,12 +162,15 @@ public final class MemberlistSizes implements Sizes {
         throw new IllegalArgumentException(message.getClass() + " has no encoding");
     }
 
-    /** Bytes of a guard behind the header of its user message: an extension frame without memberlist's kind, and a map. */
+    /**
+     * Returns a guard's size after the header of its user message: an extension frame without memberlist's kind, and a
+     * map.
+     */
     static int guardFrame(StreamMessage.Guard guard) {
         return GUARD + number(guard.incarnation()) + text(guard.node());
     }
 
-    /** The same of a digest. */
+    /** Returns a digest's size, as {@link #guardFrame} does. */
     static int digestFrame(StreamMessage.Digest digest) {
         return DIGEST
                 + number(digest.time())
@@ -176,7 +179,7 @@ public final class MemberlistSizes implements Sizes {
                 + bytes(digest.parts());
     }
 
-    /** The same of a delta, without the push/pull that follows. */
+    /** Returns a delta's size, without the push/pull that follows. */
     static int deltaFrame(StreamMessage.Delta delta) {
         return DELTA + bytes(delta.parts());
     }
@@ -263,7 +266,9 @@ public final class MemberlistSizes implements Sizes {
         return raw(bytes.length());
     }
 
-    /** A byte string of that length, header included. Nil and an empty string take one byte, both. */
+    /**
+     * Returns the size of a byte string of that length, header included. Nil and an empty string both take one byte.
+     */
     static int raw(int length) {
         return length + (length < 32 ? 1 : length < 0x10000 ? 3 : 5);
     }

@@ -8,8 +8,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The innermost layer: one message, which is a {@link Kind} byte and one map; a user message has bytes of its own behind
- * its kind. Bytes behind the map are ignored, as in memberlist: a later version may put something there.
+ * The innermost layer: one message, which is a {@link Kind} byte and one map. A user message has its own bytes after
+ * the kind instead. Bytes after the map are ignored, as in memberlist, so that a later version may put something there.
  */
 final class MessageCodec {
     private static final long PING_FIELDS = Field.NODE.bit()
@@ -32,25 +32,26 @@ final class MessageCodec {
     private final CoordinateCodec coordinates = new CoordinateCodec();
     private final DropCounters drops;
 
-    /** A codec that counts what it drops of a message there; whatever makes the message worthless is thrown. */
+    /** Creates a codec that counts the parts that it drops. It throws if a whole message is unusable. */
     MessageCodec(DropCounters drops) {
         this.drops = drops;
     }
 
-    /** Writes a message that is no compound. */
+    /** Writes a message that is not a compound. */
     static void write(Message message, RawWriter out) {
         Form.of(message).write(message, out);
     }
 
-    /** Reads a message that is no compound; there is at least one byte. Whether the layer above is Serf, one has to know. */
+    /** Reads a message that is not a compound. There must be at least one byte. */
     Message read(byte[] source, int from, int to, boolean serfAbove) throws WireException {
         in.reset(source, from + 1, to);
         return Form.of(source[from] & 0xFF).read(this, to, serfAbove);
     }
 
     /**
-     * How each kind is written and read. Behind a virtual call the JIT compiles each by itself, when it is hot. It would inline all
-     * branches of a switch, twice for compounds, and spend more time on that than an idle node does on its work.
+     * How each kind is written and read. With a virtual call, the JIT compiles each kind separately when it is hot. It
+     * would inline all branches of a switch, twice for compounds, and spend more time on that than an idle node does on
+     * its work.
      */
     private enum Form {
         PING {
@@ -149,7 +150,7 @@ final class MessageCodec {
 
         abstract void write(Message message, RawWriter out);
 
-        /** Reads from behind the kind, where the codec's reader stands, up to there. */
+        /** Reads from the codec's reader, which stands after the kind, up to {@code to}. */
         abstract Message read(MessageCodec codec, int to, boolean serfAbove) throws WireException;
 
         static Form of(Message message) {
@@ -168,7 +169,7 @@ final class MessageCodec {
             } else if (message instanceof Message.Alive) {
                 return ALIVE;
             } else if (message instanceof Message.UserEvent || message instanceof Message.Upper) {
-                // Events by their class, as in MemberlistSizes.
+                // Test events by their class, as in MemberlistSizes.
                 return USER;
             }
             throw new IllegalArgumentException(message.getClass() + " is not a single message");
@@ -189,7 +190,7 @@ final class MessageCodec {
         }
     }
 
-    /** The ack counts, even if the coordinate in it is none. */
+    /** Reads an ack, which counts even if its coordinate is malformed. */
     private Message readAck() throws WireException {
         fields.read(ACK_FIELDS);
         int length = fields.length(Field.PAYLOAD, Integer.MAX_VALUE);
@@ -243,7 +244,7 @@ final class MessageCodec {
                 fields.versions());
     }
 
-    /** The body of a ping, in a packet or a stream; the reader stands before its map. */
+    /** Reads the body of a ping, in a packet or a stream. The reader stands before its map. */
     static Message.Ping readPing(Fields fields) throws WireException {
         fields.read(PING_FIELDS);
         return new Message.Ping(
@@ -253,14 +254,14 @@ final class MessageCodec {
                 fields.optionalAddress(Field.SOURCE_ADDR, Field.SOURCE_PORT));
     }
 
-    /** What stands behind the kind of a user message, in a packet or a stream. */
+    /** Reads the content of a user message, in a packet or a stream. */
     Message.Upper readUpper(byte[] source, int from, int to, boolean serfAbove) throws WireException {
         return serfAbove
                 ? serf.read(source, from, to)
                 : new Message.User(Bytes.adopt(Arrays.copyOfRange(source, from, to)));
     }
 
-    /** The sequence number is 32 bits without a sign; Java's int holds the same bits. */
+    /** Reads the sequence number, which has 32 bits without a sign. Java's int holds the same bits. */
     private int readSequence() throws WireException {
         return (int) fields.u32(Field.SEQUENCE);
     }
@@ -351,7 +352,7 @@ final class MessageCodec {
         out.number(Integer.toUnsignedLong(sequence));
     }
 
-    /** How many of the three optional fields are there: memberlist leaves out what is empty. */
+    /** Counts the optional source fields that are present. memberlist leaves out empty ones. */
     private static int sourceFields(String source, @Nullable Address address) {
         int count = source.isEmpty() ? 0 : 1;
         if (address != null) {

@@ -1,9 +1,9 @@
 package dev.hearsay.wire;
 
 /**
- * Finds where one msgpack object ends, without building it. It can stop anywhere for want of bytes and go on later, so
- * that an object arriving byte by byte costs no more than one arriving whole. No recursion: the depth is bounded by
- * {@link Limits#MSGPACK_DEPTH}, the length by the caller.
+ * Finds where one msgpack object ends, without building it. It can stop anywhere when the bytes run out and resume
+ * later, so that an object arriving byte by byte costs no more than one arriving whole. No recursion: the depth is
+ * bounded by {@link Limits#MSGPACK_DEPTH}, the length by the caller.
  */
 final class ObjectScanner {
     private final long[] open = new long[Limits.MSGPACK_DEPTH];
@@ -18,7 +18,7 @@ final class ObjectScanner {
         done = false;
     }
 
-    /** Whether the object is complete. */
+    /** Returns whether the object is complete. */
     boolean done() {
         return done;
     }
@@ -71,7 +71,7 @@ final class ObjectScanner {
         }
     }
 
-    /** One object has ended: perhaps the containers around it, too. */
+    /** Ends an object, and any containers that it completes. */
     private void close() {
         while (depth > 0) {
             if (--open[depth - 1] > 0) {
@@ -82,7 +82,7 @@ final class ObjectScanner {
         done = true;
     }
 
-    /** Bytes of the length field behind the head. */
+    /** Returns the width of the length field after the head. */
     private static int lengthWidth(int head) {
         return switch (head) {
             case 0xC4, 0xC7, 0xD9 -> 1;
@@ -92,7 +92,7 @@ final class ObjectScanner {
         };
     }
 
-    /** Objects inside, or -1 if this is no container. */
+    /** Returns the number of objects inside, or -1 if this is not a container. */
     private static long children(int head, long length) {
         if (head >= 0x80 && head <= 0x8F) {
             return 2L * (head & 0x0F);
@@ -106,7 +106,7 @@ final class ObjectScanner {
         return head == 0xDE || head == 0xDF ? 2 * length : -1;
     }
 
-    /** Bytes behind the head and the length field of an object that is no container. */
+    /** Returns the bytes after the head and the length field of an object that is not a container. */
     private static long payload(int head, long length) throws WireException {
         if (head >= 0xA0 && head <= 0xBF) {
             return head & 0x1F;

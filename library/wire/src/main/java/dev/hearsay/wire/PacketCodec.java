@@ -34,20 +34,20 @@ public final class PacketCodec {
     private final Supplier<WireConfig> configs;
     private final DropCounters drops;
 
-    /** In force for the packet at hand. */
+    /** The configuration for the current packet. */
     private WireConfig config = WireConfig.PLAIN;
 
-    /** What the packet at hand was before it was encrypted. */
+    /** The plaintext of the current packet. */
     private byte[] decrypted = {};
 
     private boolean authenticated;
 
-    /** What a compressed part expanded to, and how much more of the packet at hand may. */
+    /** The last expanded part, and how many more bytes the current packet may expand to. */
     private byte[] expanded = new byte[PIECE_BYTES];
 
     private int expandable;
 
-    /** How many more parts of compounds the packet at hand may have. */
+    /** How many more compound parts the current packet may have. */
     private int partsLeft;
 
     /** Makes a codec without encryption and label, which counts what it drops there. */
@@ -73,8 +73,8 @@ public final class PacketCodec {
     }
 
     /**
-     * A packet with this message. One that carries news has a checksum: what is believed and repeated must not be the
-     * work of a flipped bit. A bare ping, indirect ping, ack or nack has none, as in memberlist.
+     * Encodes a packet. One that carries news has a checksum, so that a flipped bit is not believed and gossiped on. A
+     * bare ping, indirect ping, ack or nack has none, as in memberlist.
      *
      * @throws IllegalArgumentException if a compound has more than {@link Limits#PARTS_SENT} parts, nests deeper than
      *     {@link Limits#COMPOUND_DEPTH}, or has a part of more than 65,535 bytes
@@ -83,7 +83,7 @@ public final class PacketCodec {
         return encode(message, carriesNews(message));
     }
 
-    /** The same, with the choice of a checksum made by the caller. Receivers take both. */
+    /** Encodes a packet with or without a checksum. Receivers accept both. */
     public byte[] encode(Message message, boolean checksum) {
         config = configs.get();
         int missing = checksum ? 0 : CHECKSUM_HEADER;
@@ -103,7 +103,10 @@ public final class PacketCodec {
         return wrap(message, carriesNews(message), target, offset);
     }
 
-    /** The layers from inside out, in one array: first their places, from outside in, then their contents. */
+    /**
+     * Writes all layers into one array. It reserves their headers from the outside in, and fills them from the inside
+     * out.
+     */
     private int wrap(Message message, boolean checksum, byte[] target, int offset) {
         Keyring keyring = config.encrypting();
         int encrypted = LabelHeader.write(config, target, offset);
@@ -124,7 +127,7 @@ public final class PacketCodec {
         return end - offset;
     }
 
-    /** Whether a packet with that message has a checksum. */
+    /** Returns whether a packet with that message has a checksum. */
     static boolean carriesNews(Message message) {
         return !(message instanceof Message.Ping
                 || message instanceof Message.IndirectPing
@@ -166,7 +169,7 @@ public final class PacketCodec {
     }
 
     /**
-     * The message in a packet.
+     * Decodes a packet.
      *
      * <p>A compound keeps the parts that can be understood, perhaps none; the others are counted. Nothing of the packet
      * array is kept.
@@ -188,7 +191,10 @@ public final class PacketCodec {
         }
     }
 
-    /** Whether the packet decoded last was encrypted with one of our keys, so that its sender belongs to the cluster. */
+    /**
+     * Returns whether the packet decoded last was encrypted with one of our keys, so that its sender belongs to the
+     * cluster.
+     */
     public boolean authenticated() {
         return authenticated;
     }
@@ -240,7 +246,7 @@ public final class PacketCodec {
     }
 
     private Message decompress(byte[] packet, int from, int to, int depth) throws WireException {
-        // Inside of what was expanded the innermost layer refuses compression: once is all that memberlist does.
+        // Expanded bytes go straight to the inner layers, which refuse compression. memberlist never compresses twice.
         if (kind(packet, from, to) != Kind.COMPRESS || packet == expanded) {
             return readParts(packet, from, to, depth);
         }
@@ -254,10 +260,10 @@ public final class PacketCodec {
         int length;
         do {
             if (total == expanded.length) {
-                // One byte more than is allowed is room enough to notice it.
+                // One byte more than the limit is enough to notice an excess.
                 expanded = Arrays.copyOf(expanded, Math.min(2 * total, Limits.PACKET_EXPANDED_BYTES + 1));
             }
-            // In pieces: what a broken part expanded to before it broke has been paid for, all but the last piece.
+            // Expand in pieces, so that a part that turns out broken is still charged for all but its last piece.
             length = decompressor.read(expanded, total, Math.min(expanded.length, total + PIECE_BYTES));
             total += length;
             expandable -= length;
@@ -315,8 +321,9 @@ public final class PacketCodec {
     }
 
     /**
-     * An encrypted packet begins with its encryption version, 0 or 1, which is also the kind of a ping and an indirect
-     * ping. Those go on with a map; a random nonce looks like one about once in fourteen times, and then hardly ever makes sense.
+     * Guesses whether a packet is encrypted. Its first byte, the encryption version 0 or 1, is also the kind of a ping
+     * or an indirect ping. Those continue with a map. A random nonce looks like a map about once in fourteen times, and
+     * then hardly ever decodes.
      */
     private static boolean looksEncrypted(byte[] packet, int from, int to) {
         if (!Encryption.possible(packet, from, to)) {

@@ -9,18 +9,18 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Serf's filters of queries: a list of names, or an expression that must be found in a tag. Expressions are RE2's, as in Go:
- * looking for one takes time in proportion to the text, whatever it is.
+ * Serf's query filters: a list of names, or a regular expression that a tag must contain. Expressions are RE2's, as in
+ * Go, so matching takes linear time whatever the expression.
  *
- * <p>Not thread-safe: it remembers the filters it has looked at last, as they are mostly asked about many members.
+ * <p>Not thread-safe: it caches the last filters, because they are usually matched against many members.
  */
 public final class QueryFilters {
     /** Longest expression, in bytes of UTF-8. */
     public static final int MAX_EXPRESSION_BYTES = 1024;
 
     /**
-     * The product of all numbers of repetitions in an expression must not be greater: each is expanded when it is read, so
-     * that {@code ((a{100}){100}){100}} would take seconds and 100 MB.
+     * The limit on the product of all repetition counts in an expression. Each is expanded when it is compiled, so
+     * {@code ((a{100}){100}){100}} would take seconds and 100 MB.
      */
     public static final int MAX_REPETITIONS = 1000;
 
@@ -30,15 +30,15 @@ public final class QueryFilters {
     private List<Bytes> last = List.of();
     private List<Filter> understood = List.of();
 
-    /** What one filter says. */
+    /** One decoded filter. */
     private interface Filter {
         boolean matches(String name, Map<String, String> tags);
     }
 
     /**
-     * Serf's encoding of these filters; none for everybody.
+     * Encodes filters as Serf does. Without any, all members match.
      *
-     * @param names who is meant; empty for everybody
+     * @param names the members to ask; empty for all
      * @param tags expressions by tag; all must be found
      * @throws IllegalArgumentException if an expression is not valid or too large; the message names it
      */
@@ -73,7 +73,7 @@ public final class QueryFilters {
         return List.copyOf(filters);
     }
 
-    /** Whether all filters let that member pass. One that cannot be understood lets nobody pass. Never throws. */
+    /** Returns whether the member matches all filters. A malformed filter matches nobody. Never throws. */
     public boolean match(List<Bytes> filters, String name, Map<String, String> tags) {
         if (!filters.equals(last)) {
             last = filters;
@@ -125,10 +125,10 @@ public final class QueryFilters {
     }
 
     /**
-     * An expression that somebody else wrote, ready to be looked for. Its size is bounded, written as it is and with all
-     * repetitions expanded.
+     * Compiles an untrusted expression. Its size is bounded, both as written and with all repetitions expanded.
      *
-     * @throws IllegalArgumentException if it is not valid or too large, or the application has excluded re2j; the message names it
+     * @throws IllegalArgumentException if it is not valid or too large, or the application has excluded re2j; the
+     *     message names it
      */
     public static Pattern pattern(String expression) {
         if (Utf8.length(expression) > MAX_EXPRESSION_BYTES) {
@@ -143,7 +143,7 @@ public final class QueryFilters {
             return Expressions.compile(expression);
         } catch (NoClassDefFoundError e) {
             throw new IllegalArgumentException(
-                    "regular expression '" + expression + "' needs a library that the application has not: add "
+                    "regular expression '" + expression + "' needs a library that is missing: add "
                             + "com.google.re2j:re2j to its dependencies",
                     e);
         } catch (StackOverflowError e) {
@@ -151,7 +151,7 @@ public final class QueryFilters {
         }
     }
 
-    /** The product of the greatest number in each pair of braces. */
+    /** Returns the product of the greatest number in each pair of braces. */
     private static long repetitions(String expression) {
         long product = 1;
         long number = 0;

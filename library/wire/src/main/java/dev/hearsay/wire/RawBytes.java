@@ -12,11 +12,11 @@ final class RawBytes {
         writer = new RawWriter(content, 0);
     }
 
-    /** What was written; nothing may be written any more. */
+    /** Returns the bytes. Nothing may be written afterwards. */
     Bytes bytes() {
         if (writer.position() != content.length) {
             throw new IllegalStateException(
-                    writer.position() + " bytes were written where " + content.length + " were foreseen");
+                    writer.position() + " bytes were written where " + content.length + " were expected");
         }
         return Bytes.adopt(content);
     }

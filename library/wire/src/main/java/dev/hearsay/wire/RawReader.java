@@ -1,8 +1,8 @@
 package dev.hearsay.wire;
 
 /**
- * Reads msgpack of any age: raw, str and bin are one thing, and so are all forms of integers. Lengths are held against
- * the bytes that are there before anybody can allocate for them. Reusable; never outlives the bytes it reads.
+ * Reads old and new msgpack: it treats raw, str and bin alike, and likewise all forms of integers. Lengths are checked
+ * against the bytes that are there before anybody can allocate for them. Reusable; never outlives the bytes it reads.
  */
 final class RawReader {
     /** What the next object is. */
@@ -41,7 +41,7 @@ final class RawReader {
         at = position;
     }
 
-    /** The next object's type. */
+    /** Returns the next object's type. */
     Type peek() throws WireException {
         need(1);
         int head = source[at] & 0xFF;
@@ -93,7 +93,10 @@ final class RawReader {
         return (int) length;
     }
 
-    /** Goes past the next object. If it is a byte string, returns its length: its bytes end here; otherwise -1. */
+    /**
+     * Skips the next object. Returns its length if it is a byte string, which then ends at the new position; otherwise
+     * -1.
+     */
     int passRaw() throws WireException {
         if (peek() != Type.RAW) {
             skip();
@@ -111,7 +114,7 @@ final class RawReader {
         return source[at++] == (byte) 0xC3;
     }
 
-    /** A number in any integer form. One of 2^63 and above is refused: nothing we read can be that large. */
+    /** Reads an integer in any form. One of 2^63 or more is refused, as no field can be that large. */
     long number() throws WireException {
         if (peek() != Type.NUMBER) {
             throw unexpected("a number");
@@ -133,7 +136,7 @@ final class RawReader {
         return take(width) << unused >> unused;
     }
 
-    /** A number in any form, of four bytes, of eight, or without a fraction. */
+    /** Reads a number in any form, of four bytes, of eight, or without a fraction. */
     double real() throws WireException {
         if (peek() == Type.NUMBER) {
             return number();
@@ -156,7 +159,7 @@ final class RawReader {
         }
     }
 
-    /** An unsigned number of 0 to 8 bytes in network order. */
+    /** Reads an unsigned number of 0 to 8 bytes in network order. */
     static long unsigned(byte[] source, int from, int width) {
         long value = 0;
         for (int i = 0; i < width; i++) {
@@ -176,7 +179,7 @@ final class RawReader {
         }
         int head = source[at++] & 0xFF;
         long count = head < 0xA0 ? head & 0x0F : take((head & 1) == 0 ? 2 : 4);
-        // Each object takes a byte at least: a larger count is a lie, and whoever allocates for it is safe.
+        // Each object takes at least a byte. Refusing a larger count makes it safe to allocate for the count.
         need(count * objectsPerEntry);
         return (int) count;
     }

@@ -25,7 +25,7 @@ final class RawWriter {
         return at;
     }
 
-    /** One byte as it is: a message kind, a count. */
+    /** Writes one byte as it is: a message kind, a count. */
     void octet(int value) {
         buffer[at++] = (byte) value;
     }
@@ -65,7 +65,7 @@ final class RawWriter {
         at = field.write(buffer, at);
     }
 
-    /** An unsigned number; a negative one is taken as 64 bits without a sign. */
+    /** Writes an unsigned number; a negative one is taken as 64 bits without a sign. */
     void number(long value) {
         if (value >= 0 && value < 0x80) {
             octet((int) value);
@@ -95,7 +95,7 @@ final class RawWriter {
         octets(value);
     }
 
-    /** A byte string, or nil if it is empty, as Go writes a slice that was never made. */
+    /** Writes a byte string, or nil if it is empty, as Go writes a slice that was never made. */
     void bytesOrNil(Bytes value) {
         if (value.length() == 0) {
             nil();
@@ -104,7 +104,7 @@ final class RawWriter {
         }
     }
 
-    /** A double, always in eight bytes. */
+    /** Writes a double, always in eight bytes. */
     void real(double value) {
         octet(0xCB);
         long bits = Double.doubleToLongBits(value);
@@ -112,14 +112,14 @@ final class RawWriter {
         u32((int) bits);
     }
 
-    /** So many bytes of a number, the highest first, without a header. */
+    /** Writes the lowest {@code bytes} bytes of a number, big-endian and without a header. */
     void fixed(long value, int bytes) {
         for (int shift = (bytes - 1) * Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             octet((int) (value >>> shift));
         }
     }
 
-    /** A number of 0 or more in groups of seven bits, the lowest first. */
+    /** Writes a number of 0 or more in groups of seven bits, the lowest first. */
     void varint(long value) {
         long rest = value;
         while (rest >= 0x80) {
@@ -129,44 +129,44 @@ final class RawWriter {
         octet((int) rest);
     }
 
-    /** The bytes of a text, without a header. */
+    /** Writes the bytes of a text, without a header. */
     void utf8(String value) {
         at = Utf8.write(value, buffer, at);
     }
 
-    /** The header of a byte string whose bytes follow. */
+    /** Writes the header of a byte string whose bytes follow. */
     void raw(int length) {
         rawHeader(length);
     }
 
-    /** So many bytes from the start of the array. */
+    /** Writes the start of an array as a byte string. */
     void bytes(byte[] source, int length) {
         rawHeader(length);
         System.arraycopy(source, 0, buffer, at, length);
         at += length;
     }
 
-    /** Eight bytes, the highest first, as a byte string. */
+    /** Writes eight bytes, the highest first, as a byte string. */
     void u64(long value) {
         rawHeader(Long.BYTES);
         u32((int) (value >>> 32));
         u32((int) value);
     }
 
-    /** The bytes alone, without a header. */
+    /** Writes the bytes alone, without a header. */
     void octets(Bytes value) {
         value.copyTo(buffer, at);
         at += value.length();
     }
 
-    /** The IP address in the width it arrived in. */
+    /** Writes the IP address in the width it arrived in. */
     void ip(Address value) {
         rawHeader(value.ipLength());
         value.copyIpTo(buffer, at);
         at += value.ipLength();
     }
 
-    /** memberlist's {@code Vsn}: always six bytes, because old releases crash on fewer. */
+    /** Writes memberlist's {@code Vsn}. It always has six bytes, because old releases crash on fewer. */
     void versions(Versions value) {
         rawHeader(6);
         octet(value.protocolMin());
@@ -201,7 +201,7 @@ final class RawWriter {
         }
     }
 
-    /** Two bytes, the higher first, without a header. */
+    /** Writes two bytes, the higher first, without a header. */
     void u16(int value) {
         u16At(at, value);
         at += 2;

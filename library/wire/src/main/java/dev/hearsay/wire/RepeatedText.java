@@ -8,7 +8,7 @@ final class RepeatedText {
     private byte[] bytes = {};
     private String text = "";
 
-    /** As {@link Utf8#strict}. */
+    /** Decodes as {@link Utf8#strict} does. */
     @Nullable String decode(byte[] source, int from, int length) {
         if (!Arrays.equals(bytes, 0, bytes.length, source, from, from + length)) {
             String decoded = Utf8.strict(source, from, length);

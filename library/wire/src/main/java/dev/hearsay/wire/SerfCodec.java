@@ -10,8 +10,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * What stands behind the kind of a user message where Serf is above memberlist: one byte, Serf's kind, and one map. Bytes
- * behind the map are ignored, but for a relay, which is followed by the message that is to be passed on.
+ * The content of a user message under Serf: one byte for Serf's kind, and one map. Bytes after the map are ignored,
+ * except in a relay, where they are the message to pass on.
  */
 final class SerfCodec {
     private static final long INTENT_FIELDS = Field.TIME.bit() | Field.NODE.bit() | Field.PRUNE.bit();
@@ -34,10 +34,10 @@ final class SerfCodec {
     private static final long RELAY_FIELDS = Field.DEST_ADDR.bit() | Field.DEST_NAME.bit();
     private static final long DESTINATION_FIELDS = Field.IP.bit() | Field.PORT.bit();
 
-    /** In a query: whoever has it says so. In an answer: this says so. */
+    /** In a query: receivers acknowledge it. In an answer: this is such an ack. */
     private static final int FLAG_ACK = 1;
 
-    /** In a query: whoever has it does not repeat it. */
+    /** In a query: receivers do not gossip it on. */
     private static final int FLAG_NO_REPEAT = 2;
 
     private final RawReader in;
@@ -95,7 +95,7 @@ final class SerfCodec {
         }
     }
 
-    /** Reads a message; one of a kind that is not known here as it is. */
+    /** Reads a message. One of an unknown kind is returned as plain bytes. */
     Message.Upper read(byte[] source, int from, int to) throws WireException {
         return read(source, from, to, false);
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Serf's part of a push/pull, which memberlist carries as bytes: one kind byte and one map. */
 final class SerfPushPullCodec {
-    /** We send the times at which there were events, one after the other. Serf sends 512 places, most of them nil. */
+    /** Selects our layout, which lists only the times that have events. Serf sends 512 places, most of them nil. */
     static final int EVENT_PLACES = 0;
 
     private static final int HEAD = 2
@@ -74,7 +74,7 @@ final class SerfPushPullCodec {
         return total;
     }
 
-    /** The events of each time, in the order they are in. */
+    /** Returns the events of each time, in the order they are in. */
     private static List<List<Message.UserEvent>> byTime(List<Message.UserEvent> events) {
         List<List<Message.UserEvent>> times = new ArrayList<>();
         int from = 0;
@@ -149,7 +149,10 @@ final class SerfPushPullCodec {
         }
     }
 
-    /** Reads it; null, and counted, if it is not Serf's or cannot be read: the members around it still count. */
+    /**
+     * Reads Serf's state. If it is malformed or not Serf's, counts that and returns null, so that the members can still
+     * be merged.
+     */
     @Nullable SerfState read(byte[] source, int from, int to) {
         if (from == to) {
             return null;
@@ -196,7 +199,7 @@ final class SerfPushPullCodec {
         return times;
     }
 
-    /** In the order of time, whatever their order was. One that cannot be read costs only itself. */
+    /** Reads the events, and sorts them by time. A malformed one is dropped alone. */
     private List<Message.UserEvent> events() throws WireException {
         int places = in.array();
         if (places > Limits.EVENT_PLACES) {
@@ -262,7 +265,7 @@ final class SerfPushPullCodec {
         return names;
     }
 
-    /** The next object as a member's name, or null if it cannot be one. */
+    /** Reads the next object as a member's name; null if it cannot be one. */
     private @Nullable String name() throws WireException {
         int length = in.passRaw();
         return length <= 0 || length > Limits.NAME_BYTES

@@ -3,7 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 
-/** What Serf's messages take behind memberlist's kind byte: the arithmetic beside {@link SerfCodec}. */
+/** Computes the sizes of the messages of {@link SerfCodec}, without memberlist's kind byte. */
 final class SerfSizes {
     /** A kind byte and the header of a map with less than 16 entries. */
     private static final int HEAD = 2;

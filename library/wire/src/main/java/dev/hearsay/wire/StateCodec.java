@@ -11,9 +11,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The form of what is said about shared state: the body of an extension frame. A byte for the type, then what it has, without names;
- * numbers of changing length in groups of seven bits, the lowest first. Each entry is preceded by its length: what a later version puts
- * behind it is kept ({@link Entry#extra}).
+ * Encodes the frames of shared state as the body of an extension frame: a type byte, then the fields without names.
+ * Varints have groups of seven bits, the lowest first. Each entry is preceded by its length, so fields that a later
+ * release appends are kept ({@link Entry#extra}).
  */
 final class StateCodec {
     static final int NEWS = 1;
@@ -31,8 +31,8 @@ final class StateCodec {
     private static final int WRITTEN = 1 << 3;
     private static final int EXPIRING = 1 << 4;
 
-    /** Least bytes of an entry with its length: a count above that of the bytes there are is a lie. */
-    private static final int LEAST_ENTRY = 23;
+    /** The least size of an entry, including its length. It bounds how many entries a frame can claim to hold. */
+    private static final int MIN_ENTRY_BYTES = 23;
 
     /** Bytes of a time of day in milliseconds: enough for 8,900 years. */
     private static final int WALL = 6;
@@ -275,7 +275,7 @@ final class StateCodec {
     }
 
     private static List<StateFrame.Pushed> pushed(StateReader in) throws WireException {
-        int count = in.count(LEAST_ENTRY);
+        int count = in.count(MIN_ENTRY_BYTES);
         List<StateFrame.Pushed> pushed = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int hops = in.octet();
@@ -309,7 +309,7 @@ final class StateCodec {
     }
 
     private static List<Entry> entries(StateReader in) throws WireException {
-        int count = in.count(LEAST_ENTRY);
+        int count = in.count(MIN_ENTRY_BYTES);
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             entries.add(entry(in));

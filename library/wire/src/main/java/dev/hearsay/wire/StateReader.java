@@ -3,10 +3,13 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import java.util.Arrays;
 
-/** Reads the numbers and bytes of {@link StateCodec}. Counts and lengths are held against the bytes that are there before anybody allocates. */
+/**
+ * Reads the numbers and bytes of {@link StateCodec}. Counts and lengths are checked against the remaining bytes before
+ * anything is allocated.
+ */
 final class StateReader {
     private static final int GROUP_BITS = 7;
-    private static final int MOST_GROUPS = 9;
+    private static final int MAX_GROUPS = 9;
 
     private final byte[] source;
     private final int to;
@@ -33,7 +36,7 @@ final class StateReader {
         return fixed(Long.BYTES);
     }
 
-    /** A number of so many bytes, the highest first. */
+    /** Reads a big-endian number of that width. */
     long fixed(int width) throws WireException {
         need(width);
         long value = RawReader.unsigned(source, at, width);
@@ -41,10 +44,10 @@ final class StateReader {
         return value;
     }
 
-    /** A number of changing length, from 0 to that. */
+    /** Reads a varint from 0 to {@code most}. */
     long varint(long most) throws WireException {
         long value = 0;
-        for (int group = 0; group < MOST_GROUPS; group++) {
+        for (int group = 0; group < MAX_GROUPS; group++) {
             int octet = octet();
             value |= (octet & 0x7FL) << (group * GROUP_BITS);
             if (octet < 0x80) {
@@ -54,22 +57,22 @@ final class StateReader {
                 return value;
             }
         }
-        throw new WireException(DropReason.MALFORMED, "a number of more than " + MOST_GROUPS + " groups");
+        throw new WireException(DropReason.MALFORMED, "a number of more than " + MAX_GROUPS + " groups");
     }
 
-    /** A number of things that are not here. */
+    /** Reads a count of things that are not in this frame. */
     int count() throws WireException {
         return (int) varint(Integer.MAX_VALUE);
     }
 
-    /** A number of things that follow, of so many bytes each at least. */
+    /** Reads a count of things that follow, each of at least {@code bytesEach} bytes. */
     int count(int bytesEach) throws WireException {
         int count = count();
         need((long) count * bytesEach);
         return count;
     }
 
-    /** Where something of that length ends that begins here. */
+    /** Returns the end of a field of that length which begins here. */
     int end(int length) throws WireException {
         need(length);
         return at + length;
@@ -80,27 +83,27 @@ final class StateReader {
         return take(length);
     }
 
-    /** A name: not empty, without a zero. */
+    /** Reads a name: not empty, without a zero. */
     String text(int mostBytes) throws WireException {
         int length = length(mostBytes);
         String text = names.decode(source, at, length);
         at += length;
         if (text == null || text.isEmpty() || text.indexOf('\0') >= 0) {
             throw new WireException(
-                    DropReason.MALFORMED, "the name of a collection of state is no text, empty, or has a zero in it");
+                    DropReason.MALFORMED, "the name of a state collection is empty, not UTF-8, or contains a zero");
         }
         return text;
     }
 
-    /** What is left up to there. */
+    /** Reads the remaining bytes up to {@code end}. */
     Bytes rest(int end, int most) throws WireException {
         int length = end - at;
         if (length < 0) {
-            throw new WireException(DropReason.MALFORMED, "an entry of state is longer than it says");
+            throw new WireException(DropReason.MALFORMED, "a state entry is longer than its declared length");
         }
         if (length > most) {
             throw new WireException(
-                    DropReason.TOO_LONG, length + " bytes behind an entry of state: must be at most " + most);
+                    DropReason.TOO_LONG, length + " bytes after a state entry: must be at most " + most);
         }
         return take(length);
     }

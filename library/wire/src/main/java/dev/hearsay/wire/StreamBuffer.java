@@ -1,9 +1,9 @@
 package dev.hearsay.wire;
 
 /**
- * Bytes of a stream as they arrive, to be taken from the front. Finds the end of a msgpack object and remembers how far it
- * looked: the cost is linear in the bytes, however they are cut, and room is made for what is there, never for what is
- * announced.
+ * Buffers the bytes of a stream as they arrive. It finds the end of a msgpack object and remembers how far it has
+ * looked, so the cost is linear however the bytes are cut. It allocates only for bytes that have arrived, never for an
+ * announced length.
  */
 final class StreamBuffer {
     private static final int FIRST_SIZE = 512;
@@ -16,18 +16,17 @@ final class StreamBuffer {
     private int scanned;
     private int end;
 
-    /** An empty buffer. */
     StreamBuffer() {
         bytes = new byte[FIRST_SIZE];
     }
 
-    /** A buffer that takes over so many bytes from the start of the array. */
+    /** Takes over the first {@code length} bytes of the array. */
     StreamBuffer(byte[] content, int length) {
         bytes = content;
         end = length;
     }
 
-    /** Copies those bytes behind the others. */
+    /** Appends a copy of those bytes. */
     void add(byte[] chunk, int offset, int length) {
         if (bytes.length - end < length) {
             makeRoom(length);
@@ -36,27 +35,27 @@ final class StreamBuffer {
         end += length;
     }
 
-    /** How many bytes there are. */
+    /** Returns how many bytes there are. */
     int available() {
         return end - start;
     }
 
-    /** The array they are in; another one after {@link #add}. */
+    /** Returns the backing array, which {@link #add} may replace. */
     byte[] array() {
         return bytes;
     }
 
-    /** Where in the array they begin. */
+    /** Returns where in the array they begin. */
     int start() {
         return start;
     }
 
-    /** The first byte, which has to be there. */
+    /** Returns the first byte, which must be there. */
     int peek() {
         return bytes[start] & 0xFF;
     }
 
-    /** Takes so many bytes, which have to be there. */
+    /** Consumes that many bytes, which must be there. */
     void take(int count) {
         start += count;
         scanned = start;
@@ -64,12 +63,12 @@ final class StreamBuffer {
     }
 
     /**
-     * Whether a whole object is there, from {@link #start} to {@link #objectEnd}.
+     * Returns whether a whole object is there, from {@link #start} to {@link #objectEnd}.
      *
-     * @throws WireException if it is longer than that, or already is while its end is still missing
+     * @throws WireException as soon as it is longer than {@code most}
      */
     boolean objectArrived(int most) throws WireException {
-        // No further than the bound: what stands behind it makes no difference, however the bytes were cut.
+        // Scan no further than the bound, so that the result does not depend on how the bytes were cut.
         scanned += scanner.advance(bytes, scanned, (int) Math.min(end, (long) start + most));
         if (!scanner.done() && end - start > most) {
             throw new WireException(DropReason.TOO_LONG, "an object has more than " + most + " bytes");
@@ -77,7 +76,7 @@ final class StreamBuffer {
         return scanner.done();
     }
 
-    /** Behind the object that has arrived. */
+    /** Returns the position after the object that has arrived. */
     int objectEnd() {
         return scanned;
     }
@@ -95,7 +94,10 @@ final class StreamBuffer {
         take(0);
     }
 
-    /** Doubling, and moving only when at least half is free, keep the copying linear. */
+    /**
+     * Makes room. It moves bytes in place only if half of the array stays free, and otherwise doubles it, so copying
+     * stays linear.
+     */
     private void makeRoom(int length) {
         int kept = end - start;
         int needed = Math.addExact(kept, length);

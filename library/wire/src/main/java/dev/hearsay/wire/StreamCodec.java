@@ -44,7 +44,7 @@ public final class StreamCodec {
     }
 
     /**
-     * All bytes of the message, from the opener of a stream.
+     * Encodes a message from the side that opened the stream.
      *
      * @throws ArithmeticException if they are 2 GiB or more
      */
@@ -53,7 +53,7 @@ public final class StreamCodec {
     }
 
     /**
-     * All bytes of the message, from the side that accepted the stream.
+     * Encodes a message from the side that accepted the stream.
      *
      * @throws ArithmeticException if they are 2 GiB or more
      */
@@ -61,12 +61,12 @@ public final class StreamCodec {
         return wrap(encode(message), false);
     }
 
-    /** A decoder for the request on one stream that was accepted. */
+    /** Returns a decoder for the request on one stream that was accepted. */
     public StreamDecoder requestDecoder() {
         return new StreamDecoder(configs.get(), true, encryption, drops);
     }
 
-    /** A decoder for the reply on one stream that was opened. */
+    /** Returns a decoder for the reply on one stream that was opened. */
     public StreamDecoder replyDecoder() {
         return new StreamDecoder(configs.get(), false, encryption, drops);
     }
@@ -77,7 +77,7 @@ public final class StreamCodec {
         return label(config, opener, encrypt(config, compress(config, message)));
     }
 
-    /** Always, even if it gets longer, as memberlist does with streams. */
+    /** Compresses if that is configured, even if the result is longer, as memberlist does with streams. */
     private static byte[] compress(WireConfig config, byte[] message) {
         return config.compress() ? new Compressor().compress(message) : message;
     }
@@ -108,7 +108,7 @@ public final class StreamCodec {
     }
 
     /**
-     * The bytes of the message alone, without any layer. Any thread.
+     * Encodes the message alone, without any layer. Thread-safe.
      *
      * @throws ArithmeticException if they are 2 GiB or more
      */
@@ -116,7 +116,7 @@ public final class StreamCodec {
         return encode(message, SIZES.of(message), SerfPushPullCodec.EVENT_PLACES);
     }
 
-    /** The same, of known size, with that many empty places for events: as many as Serf sends make Serf's bytes. */
+    /** Encodes a message of known size with that many places for events. Serf's number of places gives Serf's bytes. */
     static byte[] encode(StreamMessage message, long size, int eventPlaces) {
         byte[] bytes = new byte[Math.toIntExact(size)];
         RawWriter out = new RawWriter(bytes, 0);
@@ -148,7 +148,7 @@ public final class StreamCodec {
         return bytes;
     }
 
-    /** The message is the one of a packet; its kind comes first and its length, unlike there, behind it. */
+    /** Writes a user message as in a packet, but with its length after the kind. */
     private static void user(StreamMessage.StreamUser user, RawWriter out) {
         userHeader(SIZES.of(user.message()) - 1, out);
         SerfCodec.write(user.message(), out);
@@ -185,7 +185,7 @@ public final class StreamCodec {
         out.u64(digest.sum());
     }
 
-    /** A user message that is an extension frame of so many bytes, as far as the entries of its map. */
+    /** Writes the headers of a user message that is an extension frame of that length, up to the entries of its map. */
     private static void frame(int kind, int length, int entries, RawWriter out) {
         userHeader(length, out);
         out.octet(Kind.HEARSAY);

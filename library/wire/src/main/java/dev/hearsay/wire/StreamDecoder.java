@@ -35,7 +35,7 @@ public final class StreamDecoder {
     private StreamBuffer buffer = new StreamBuffer();
     private StreamMessageReader reader;
     private Layer layer;
-    /** Whether all of the message is there: what is missing then will not come. */
+    /** Whether the whole message has arrived, so that missing bytes will not come. */
     private boolean whole;
 
     private boolean linksAllowed;
@@ -47,7 +47,7 @@ public final class StreamDecoder {
         this(WireConfig.PLAIN, true, new Encryption(), drops);
     }
 
-    /** A decoder for what the opener of a stream says, or for the reply, which has no label header. */
+    /** Creates a decoder for a stream's request, or for its reply, which has no label header. */
     StreamDecoder(WireConfig config, boolean opener, Encryption encryption, DropCounters drops) {
         this.config = config;
         this.encryption = encryption;
@@ -64,14 +64,14 @@ public final class StreamDecoder {
     public void feed(byte[] chunk, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, chunk.length);
         received += length;
-        // Above the bound nothing is kept: next() will refuse.
+        // Keep nothing above the bound. next() will refuse the stream.
         if (layer != Layer.DONE && received <= Limits.STREAM_BYTES) {
             buffer.add(chunk, offset, length);
         }
     }
 
     /**
-     * The message, once, as soon as it is complete; null before and after.
+     * Returns the message, once, as soon as it is complete; null before and after.
      *
      * @throws WireException if the stream cannot be understood; every later call throws the same
      */
@@ -93,7 +93,7 @@ public final class StreamDecoder {
             }
             return message;
         } catch (WireException e) {
-            // What is wrong with the outer layers is told in memberlist's words, and there is no more to say.
+            // Errors of the outer layers keep memberlist's exact words.
             boolean outside = layer == Layer.LABEL || layer == Layer.ENCRYPTION;
             failure = outside ? e : new WireException(e.reason(), e.getMessage() + " (" + progress() + ")");
             drops.count(e.reason());
@@ -107,7 +107,10 @@ public final class StreamDecoder {
         linksAllowed = true;
     }
 
-    /** After {@link #next}: the bytes behind the label for a {@link LinkCodec}, or null if the stream is no link so far. */
+    /**
+     * Returns the bytes after the label for a {@link LinkCodec}, or null if the stream is not a link so far. Call it
+     * after {@link #next}.
+     */
     public @Nullable ByteBuffer link() {
         return atLink() ? ByteBuffer.wrap(buffer.array(), buffer.start(), buffer.available()) : null;
     }
@@ -116,7 +119,7 @@ public final class StreamDecoder {
         return linksAllowed && layer == Layer.ENCRYPTION && buffer.available() > 0 && buffer.peek() == Kind.LINK;
     }
 
-    /** Where the decoder stands, for a person: {@code in record 3 of 10, after 512 bytes}. */
+    /** Describes the decoder's position for a person: {@code in record 3 of 10, after 512 bytes}. */
     public String progress() {
         String where = switch (layer) {
             case LABEL -> buffer.available() == 0 ? reader.progress() : "in the label";
@@ -128,7 +131,7 @@ public final class StreamDecoder {
         return where + ", after " + received + " bytes";
     }
 
-    /** From outside in, as far as the bytes reach: a layer that is off hands over to the next. */
+    /** Removes the layers from the outside in, as far as the bytes reach. */
     private @Nullable StreamMessage unwrap() throws WireException {
         if (layer == Layer.LABEL) {
             unlabel();

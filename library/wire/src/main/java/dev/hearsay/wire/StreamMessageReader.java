@@ -60,7 +60,7 @@ final class StreamMessageReader {
 
     private int records;
 
-    /** Of the delta whose push/pull follows. */
+    /** The parts of the delta whose push/pull follows. */
     private @Nullable Bytes parts;
 
     /**
@@ -75,7 +75,7 @@ final class StreamMessageReader {
         this.drops = drops;
     }
 
-    /** Where the reader stands, for a person. */
+    /** Describes the reader's position for a person. */
     String progress() {
         return switch (step) {
             case KIND -> "before the message kind";
@@ -88,7 +88,10 @@ final class StreamMessageReader {
         };
     }
 
-    /** Goes as far as the bytes reach: the message, or null while it is not complete. Not to be called after either end. */
+    /**
+     * Reads as far as the bytes reach. Returns the message, or null while it is incomplete. Do not call it after a
+     * message or an exception.
+     */
     @Nullable StreamMessage next() throws WireException {
         if (step == Step.KIND) {
             if (buffer.available() == 0) {
@@ -96,7 +99,7 @@ final class StreamMessageReader {
             }
             kind = buffer.peek();
             if (parts != null && kind != Kind.PUSH_PULL) {
-                throw new WireException(DropReason.MISPLACED_KIND, "message kind " + kind + " behind a delta");
+                throw new WireException(DropReason.MISPLACED_KIND, "message kind " + kind + " after a delta");
             }
             step = firstStep(kind);
             buffer.take(1);
@@ -194,7 +197,7 @@ final class StreamMessageReader {
                     fields.versions(),
                     ClaimStates.of((int) fields.number(Field.STATE, ClaimStates.LAST))));
         } catch (WireException e) {
-            // The object as such was complete, so the others can still be found behind it.
+            // The object was complete, so the following records can still be read.
             drops.count(DropReason.BAD_RECORD);
         }
         records++;
@@ -220,7 +223,7 @@ final class StreamMessageReader {
         return new SerfPushPullCodec(drops).read(buffer.array(), buffer.start(), buffer.start() + upperLength);
     }
 
-    /** Null if it is the head of a delta: then a push/pull follows. */
+    /** Reads a user message; null for the head of a delta, which a push/pull follows. */
     private @Nullable StreamMessage userMessage() throws WireException {
         int start = buffer.start();
         int end = start + upperLength;
@@ -262,14 +265,15 @@ final class StreamMessageReader {
                 fields.length(Field.PARTS, Integer.MAX_VALUE) == 0 ? Bytes.EMPTY : parts(Integer.SIZE));
     }
 
-    /** So many parts, of so many bits each, as there may be: a power of two within the bounds. */
+    /** Reads the parts, of {@code bits} bits each. Their number must be a power of two within the bounds. */
     private Bytes parts(int bits) throws WireException {
         Bytes read = fields.bytes(Field.PARTS, StreamMessage.Digest.MOST_PARTS * Integer.BYTES);
         long number = (long) read.length() * Byte.SIZE / bits;
         boolean whole = number * bits == (long) read.length() * Byte.SIZE && Long.bitCount(number) == 1;
         if (!whole || number < StreamMessage.Digest.LEAST_PARTS || number > StreamMessage.Digest.MOST_PARTS) {
             throw new WireException(
-                    DropReason.MALFORMED, Field.PARTS + " has " + read.length() + " bytes: that is no number of parts");
+                    DropReason.MALFORMED,
+                    Field.PARTS + " has " + read.length() + " bytes: that is not a valid number of parts");
         }
         return read;
     }

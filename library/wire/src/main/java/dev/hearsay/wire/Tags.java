@@ -16,13 +16,13 @@ public final class Tags {
 
     private Tags() {}
 
-    /** The metadata with these tags alone, as a Serf agent writes it. */
+    /** Encodes these tags alone, as a Serf agent does. */
     public static Bytes encode(Map<String, String> tags) {
         return encode(tags, Collections.emptySet());
     }
 
     /**
-     * The metadata with these tags, sorted by key, so that equal tags are equal bytes, and the capabilities behind them.
+     * Encodes these tags, followed by the capabilities. Tags are sorted by key, so that equal tags give equal bytes.
      *
      * @throws IllegalArgumentException above {@link Limits#META_BYTES} bytes in all, naming the sizes and the limit
      */
@@ -35,7 +35,7 @@ public final class Tags {
         }
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags take " + (size - trailer) + " bytes encoded"
-                    + (trailer == 0 ? "" : ", and the capabilities behind them " + trailer) + ": must be at most "
+                    + (trailer == 0 ? "" : ", and the capabilities after them " + trailer) + ": must be at most "
                     + Limits.META_BYTES + " (memberlist's limit for metadata)");
         }
         byte[] meta = new byte[(int) size];
@@ -51,9 +51,9 @@ public final class Tags {
     }
 
     /**
-     * The tags in a member's metadata, in the order of their keys. Bytes behind the map are left alone: they are a
-     * {@link Trailer}. Metadata without the magic byte is the value of the tag {@code role}, as in
-     * Serf; metadata that cannot be read has no tags. Never throws.
+     * Decodes the tags in a member's metadata, in the order of their keys. Bytes after the map are left alone: they are
+     * a {@link Trailer}. Metadata without the magic byte is the value of the tag {@code role}, as in Serf; metadata
+     * that cannot be read has no tags. Never throws.
      */
     public static Map<String, String> decode(Bytes meta) {
         byte[] bytes = meta.toArray();
@@ -74,7 +74,7 @@ public final class Tags {
         }
     }
 
-    /** Where the tags end in a member's metadata; its length if there are none, or none that can be read. */
+    /** Returns where the tags end in a member's metadata, or its length if it has no readable tags. */
     static int end(Bytes meta) {
         if (meta.length() == 0 || (meta.at(0) & 0xFF) != MAGIC) {
             return meta.length();
@@ -97,7 +97,7 @@ public final class Tags {
         return new String(in.source(), in.position() - length, length, StandardCharsets.UTF_8);
     }
 
-    /** Goes behind a text, or nil, which counts as an empty one; returns how many bytes the text itself has. */
+    /** Skips a text, or nil, which counts as an empty one. Returns the text's length in bytes. */
     private static int pass(RawReader in) throws WireException {
         if (in.peek() == RawReader.Type.NIL) {
             in.skip();

@@ -7,24 +7,28 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * What a member says of itself behind the {@link Tags} in its metadata. Decoders written in Go stop at the end of the map
- * and Serf passes metadata on byte for byte, so that it reaches everybody and disturbs nobody.
+ * What a member announces after the {@link Tags} in its metadata. Go's decoders stop at the end of the map, and Serf
+ * passes metadata on byte for byte. So a trailer reaches every member and disturbs none.
  *
  * <pre>
- *   'H' 'S' | version, 1 byte | length, 1 byte | so many bytes
+ *   'H' 'S' | version, 1 byte | length, 1 byte | body
  * </pre>
  *
- * <p>There may be several such records. One of version 1 is a set of {@linkplain Capability capabilities}: a bit each, the
- * first byte and its lowest bit first; bits that mean nothing here are ignored. One of version 2 says that the member stops
- * and within how many seconds it will be back: 2 bytes, the highest first. A record of another version, or length, is
- * skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded one node at a time.
+ * <p>There may be several such records. One of version 1 is a set of {@linkplain Capability capabilities}: a bit each,
+ * the first byte and its lowest bit first; bits that mean nothing here are ignored. One of version 2 says that the
+ * member stops and within how many seconds it will be back: 2 bytes, the highest first. A record of another version, or
+ * length, is skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded
+ * one node at a time.
  *
  * @param capabilities what the member announced and is known here; immutable
  * @param skipped records of versions not known here, and one more if bytes are left that are no record
- * @param restartSeconds within how many seconds the member will be back, which says that it stops; 0: it does not stop
+ * @param restartSeconds within how many seconds a restarting member will be back; 0 if it announces no restart
  */
 public record Trailer(Set<Capability> capabilities, int skipped, int restartSeconds) {
-    /** Longest time that a member can ask others to wait for it, in seconds: nobody is missed for longer without a word. */
+    /**
+     * The longest wait that a restarting member can ask for, in seconds. It bounds how long a failure can go
+     * unreported.
+     */
     public static final int MAX_RESTART_SECONDS = 3600;
 
     private static final int MAGIC = 'H' << 8 | 'S';
@@ -34,12 +38,15 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int RESTART_BYTES = 2;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
-    /** The trailer of a member that does not stop. */
+    /** Creates the trailer of a member that announces no restart. */
     public Trailer(Set<Capability> capabilities, int skipped) {
         this(capabilities, skipped, 0);
     }
 
-    /** The trailer in a member's metadata; an empty one if there is none, or if the metadata is not Serf's. Never throws. */
+    /**
+     * Decodes the trailer in a member's metadata; an empty one if there is none, or if the metadata is not Serf's.
+     * Never throws.
+     */
     public static Trailer decode(Bytes meta) {
         int at = Tags.end(meta);
         if (at == meta.length()) {
@@ -69,7 +76,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     }
 
     /**
-     * A member's metadata with the announcement that it stops and will be back within so many seconds.
+     * Returns the metadata with the announcement that the member will be back within that many seconds.
      *
      * @param seconds 1 to {@value #MAX_RESTART_SECONDS}
      * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
@@ -77,7 +84,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     public static Bytes announceRestart(Bytes meta, int seconds) {
         int size = meta.length() + HEADER + RESTART_BYTES;
         if (size > Limits.META_BYTES) {
-            throw new IllegalArgumentException("the tags and what stands behind them take " + meta.length()
+            throw new IllegalArgumentException("the tags and capabilities take " + meta.length()
                     + " bytes encoded, and the announcement of a restart " + (size - meta.length())
                     + ": must be at most " + Limits.META_BYTES + " (memberlist's limit for metadata)");
         }

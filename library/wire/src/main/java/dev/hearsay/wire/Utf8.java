@@ -10,7 +10,7 @@ final class Utf8 {
 
     private Utf8() {}
 
-    /** Number of bytes of the text. */
+    /** Returns number of bytes of the text. */
     static int length(String text) {
         int bytes = text.length();
         for (int i = 0; i < text.length(); i++) {
@@ -30,7 +30,7 @@ final class Utf8 {
         return bytes;
     }
 
-    /** Writes the text and returns the position behind it. */
+    /** Writes the text and returns the position after it. */
     static int write(String text, byte[] target, int from) {
         int at = from;
         for (int i = 0; i < text.length(); i++) {
@@ -57,7 +57,7 @@ final class Utf8 {
         return at;
     }
 
-    /** The text of those bytes, or null if they are not well-formed UTF-8. */
+    /** Returns the text of those bytes, or null if they are not well-formed UTF-8. */
     static @Nullable String strict(byte[] source, int from, int length) {
         String text = new String(source, from, length, StandardCharsets.UTF_8);
         if (text.indexOf(REPLACEMENT) < 0) {
@@ -68,7 +68,7 @@ final class Utf8 {
         return Arrays.equals(again, 0, again.length, source, from, from + length) ? text : null;
     }
 
-    /** The longest beginning of the text that takes so many bytes at most. */
+    /** Returns the longest beginning of the text that takes so many bytes at most. */
     static String cut(String text, int most) {
         int bytes = 0;
         int at = 0;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code verifyOutgoing} on all, then {@code verifyIncoming}.
  */
 public final class WireConfig {
-    /** No label, no encryption, no compression; Serf above: what a node has if nothing is said. */
+    /** No label, no encryption, no compression; Serf above: the default. */
     public static final WireConfig PLAIN = new WireConfig(new Builder());
 
     private final byte[] label;
@@ -33,12 +33,12 @@ public final class WireConfig {
         this.serf = values.serf;
     }
 
-    /** A builder that starts with these values. */
+    /** Returns a builder that starts with these values. */
     public Builder toBuilder() {
         return new Builder(this);
     }
 
-    /** The label's bytes; empty if there is none. See {@link Builder#label}. */
+    /** Returns the label's bytes; empty if there is none. See {@link Builder#label}. */
     public Bytes label() {
         return Bytes.of(label);
     }
@@ -73,17 +73,17 @@ public final class WireConfig {
         return serf;
     }
 
-    /** The keys to send with; null if what is sent is not encrypted. */
+    /** Returns the keys to send with; null if outgoing messages are not encrypted. */
     @Nullable Keyring encrypting() {
         return verifyOutgoing ? keyring : null;
     }
 
-    /** The label's bytes themselves: not to be written to. */
+    /** Returns the label's bytes without a copy. The caller must not change them. */
     byte[] labelBytes() {
         return label;
     }
 
-    /** What the layers add to a packet at most: label, encryption, checksum. Compression never adds anything. */
+    /** Returns the most that label, encryption and checksum add to a packet. Compression never adds anything. */
     int packetOverhead() {
         int encryption = encrypting() == null ? 0 : Encryption.OVERHEAD;
         return LabelHeader.size(this) + encryption + PacketCodec.CHECKSUM_HEADER;
@@ -130,8 +130,9 @@ public final class WireConfig {
         }
 
         /**
-         * Accepts what has no label header, and only that, as if it had ours (memberlist {@code SkipInboundLabelCheck}): for a
-         * network that takes labels off on its way, or while a label is introduced. Default false.
+         * Accepts only messages without a label header, and treats them as if they had ours (memberlist
+         * {@code SkipInboundLabelCheck}). Use it for a network that strips labels, or while a label is being
+         * introduced. Default false.
          */
         public Builder skipInboundLabelCheck(boolean value) {
             skipInboundLabelCheck = value;
@@ -145,8 +146,9 @@ public final class WireConfig {
         }
 
         /**
-         * Whether to refuse what is not encrypted (memberlist {@code GossipVerifyIncoming}). Default true; of no meaning
-         * without a keyring. False lets anybody in who can reach the port: only while encryption is introduced.
+         * Whether to refuse what is not encrypted (memberlist {@code GossipVerifyIncoming}). Default true; ignored
+         * without a keyring. False admits anybody who can reach the port, so use it only while encryption is
+         * introduced.
          */
         public Builder verifyIncoming(boolean value) {
             verifyIncoming = value;
@@ -154,7 +156,7 @@ public final class WireConfig {
         }
 
         /**
-         * Whether to encrypt what is sent (memberlist {@code GossipVerifyOutgoing}). Default true; of no meaning without a
+         * Whether to encrypt what is sent (memberlist {@code GossipVerifyOutgoing}). Default true; ignored without a
          * keyring. False only while encryption is introduced.
          */
         public Builder verifyOutgoing(boolean value) {
@@ -181,7 +183,7 @@ public final class WireConfig {
             return this;
         }
 
-        /** The configuration. */
+        /** Returns the configuration. */
         public WireConfig build() {
             return new WireConfig(this);
         }

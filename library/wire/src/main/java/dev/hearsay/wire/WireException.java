@@ -1,8 +1,8 @@
 package dev.hearsay.wire;
 
 /**
- * Bytes that are no message this version understands. A checked exception, because it comes from the network and is
- * never a bug here; without a stack trace, because anybody can cause one with each packet.
+ * The bytes are not a message that this version understands. The exception is checked, because it comes from the
+ * network and is never a bug here. It has no stack trace, because anybody can cause one with each packet.
  */
 public final class WireException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -20,7 +20,7 @@ public final class WireException extends Exception {
         this.reason = reason;
     }
 
-    /** What to count. */
+    /** Returns the reason under which the drop is counted. */
     public DropReason reason() {
         return reason;
     }

@@ -81,7 +81,7 @@ class TrailerTest {
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> Tags.encode(Map.of("a", "x".repeat(512 - 11)), ALL));
         assertEquals(
-                "the tags take 508 bytes encoded, and the capabilities behind them 5: must be at most 512"
+                "the tags take 508 bytes encoded, and the capabilities after them 5: must be at most 512"
                         + " (memberlist's limit for metadata)",
                 refusal.getMessage());
     }
@@ -103,7 +103,7 @@ class TrailerTest {
         IllegalArgumentException refusal =
                 assertThrows(IllegalArgumentException.class, () -> Trailer.announceRestart(Tags.encode(tags, ALL), 60));
         assertEquals(
-                "the tags and what stands behind them take 512 bytes encoded, and the announcement of a restart 6: must be"
+                "the tags and capabilities take 512 bytes encoded, and the announcement of a restart 6: must be"
                         + " at most 512 (memberlist's limit for metadata)",
                 refusal.getMessage());
     }

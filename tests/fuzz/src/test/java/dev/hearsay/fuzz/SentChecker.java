@@ -97,7 +97,7 @@ public final class SentChecker {
                     require(kind(rest) == PUSH_PULL, "a delta without a push/pull");
                     tokens = new Tokens(rest);
                     pushPull(tokens, rest.length);
-                    require(tokens.position() == rest.length, "bytes behind a delta");
+                    require(tokens.position() == rest.length, "bytes after a delta");
                     return;
                 }
                 require(end == content.length, "a wrong length of a message");

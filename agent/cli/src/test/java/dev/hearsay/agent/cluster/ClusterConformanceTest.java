@@ -180,7 +180,7 @@ class ClusterConformanceTest {
         Exception e =
                 assertThrows(IllegalArgumentException.class, () -> nodes.get(0).tags(Map.of("k", "v".repeat(600))));
         assertEquals(
-                "the tags take 607 bytes encoded, and the capabilities behind them 5: must be at most 512 (memberlist's limit for metadata)",
+                "the tags take 607 bytes encoded, and the capabilities after them 5: must be at most 512 (memberlist's limit for metadata)",
                 e.getMessage());
     }
 

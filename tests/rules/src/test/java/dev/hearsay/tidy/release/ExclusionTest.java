@@ -33,7 +33,7 @@ class ExclusionTest {
                     .call();
             assertEquals("""
                     answers: 1
-                    java.lang.IllegalArgumentException: regular expression '^web$' needs a library that the application has not: add com.google.re2j:re2j to its dependencies""", said);
+                    java.lang.IllegalArgumentException: regular expression '^web$' needs a library that is missing: add com.google.re2j:re2j to its dependencies""", said);
         }
     }
 }
