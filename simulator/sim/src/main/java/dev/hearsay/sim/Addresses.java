@@ -14,26 +14,26 @@ final class Addresses {
 
     private final List<@Nullable SimNode> machines = new ArrayList<>();
 
-    /** An address that no machine has had. */
+    /** Returns an address that no machine has had. */
     Address next() {
         machines.add(null);
         int host = machines.size();
         return Address.ipv4(10, host >> 16, (host >> 8) & 0xFF, host & 0xFF, PORT);
     }
 
-    /** The machine has taken an address from {@link #next}. */
+    /** Registers a machine under the address that it has got from {@link #next}. */
     void taken(SimNode machine) {
         machines.set(index(machine.address()), machine);
     }
 
-    /** The machine that has the address, or null. */
+    /** Returns the machine that has the address, or null. */
     @Nullable SimNode at(Address address) {
         int index = index(address);
         SimNode machine = index >= 0 && index < machines.size() ? machines.get(index) : null;
         return machine != null && machine.address().equals(address) ? machine : null;
     }
 
-    /** The count that the last three bytes of any address stand for; -1 or more. */
+    /** Returns the machine index that the last three bytes of any address stand for; -1 or more. */
     static int index(Address address) {
         int end = address.ipLength();
         return (address.ipByte(end - 3) << 16 | address.ipByte(end - 2) << 8 | address.ipByte(end - 1)) - 1;

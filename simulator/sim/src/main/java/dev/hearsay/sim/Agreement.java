@@ -6,13 +6,13 @@ import dev.hearsay.core.membership.MemberTable;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Whether nodes see the cluster as it is. */
+/** Checks whether nodes see the cluster as it really is. */
 public final class Agreement {
     private Agreement() {}
 
     /**
-     * Whether every node that runs knows all others that run as alive, none of them as suspect, and nobody else as live: what
-     * {@link Simulation#awaitAgreement} waits for. Costs at most a look at each entry of each table.
+     * Returns whether every running node sees exactly the running nodes as alive, and suspects none.
+     * {@link Simulation#awaitAgreement} waits for this. It reads each entry of each table at most once.
      */
     public static boolean holds(Simulation sim) {
         List<SimNode> nodes = sim.nodes();
@@ -24,7 +24,10 @@ public final class Agreement {
                 || nodes.stream().noneMatch(dissents(nodes));
     }
 
-    /** Whether each running node counts as many live members as run. This settles most polls without reading an entry. */
+    /**
+     * Returns whether each running node counts as many live members as run. This settles most polls without reading an
+     * entry.
+     */
     private static boolean countsAgree(List<SimNode> nodes) {
         int running = 0;
         int live = 0;
@@ -40,13 +43,13 @@ public final class Agreement {
         return live == running;
     }
 
-    /** True of a node that runs and does not see the cluster as it is at this moment. */
+    /** Returns a test for running nodes whose view is wrong at this moment. */
     static Predicate<SimNode> dissents(List<SimNode> nodes) {
         Names running = running(nodes);
         return node -> runs(node) && misses(node.members(), running);
     }
 
-    /** Whether the table misses one that runs, suspects one, or has one alive that does not run. */
+    /** Returns whether the table lacks a running node, suspects one, or lists a stopped one as live. */
     private static boolean misses(MemberTable table, Names running) {
         if (table.live() != running.size()) {
             return true;

@@ -12,12 +12,12 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the nodes of a simulation believe of members, each different belief once, and the numbers that {@link SharedTable}
- * has in its place. A belief is forgotten, and its number given to another, when no table holds it any more; so there are
- * never more than the nodes together hold at one moment. Names keep their numbers.
+ * Stores each distinct belief about a member once, for all nodes of a simulation. A {@link SharedTable} holds only the
+ * beliefs' numbers. When no table holds a belief any more, it is forgotten and its number reused, so memory follows
+ * what the nodes believe at present. Names keep their numbers.
  */
 final class Beliefs {
-    /** In place of the number of a name: more than one member may have the address. */
+    /** Stands for a name's number when more than one member may have the address. */
     static final int SEVERAL = -2;
 
     private static final int FIRST_CAPACITY = 64;
@@ -36,10 +36,10 @@ final class Beliefs {
     private int[] free = new int[FIRST_CAPACITY];
     private int freed;
     private int made;
-    // By number of the name: the belief that somebody came to last. Nearly always the next one comes to the same.
+    // By number of the name: the belief that was adopted last. The next table nearly always adopts the same.
     private int[] latest = new int[FIRST_CAPACITY];
 
-    /** Addresses are also equal where they differ in width, but a node passes on what it heard: hence the width. */
+    /** Includes the address's width: addresses of different widths may be equal, but a node passes on what it heard. */
     private record Belief(Claim claim, boolean leaving, boolean damped, int width) {
         Belief(Member member) {
             this(
@@ -50,17 +50,20 @@ final class Beliefs {
         }
     }
 
-    /** How many different beliefs some table holds. */
+    /** Returns how many different beliefs some table holds. */
     int size() {
         return byValue.size();
     }
 
-    /** How many names have a number. */
+    /** Returns how many names have a number. */
     int names() {
         return names.size();
     }
 
-    /** The number of the only member that may be believed to be at that address; -1 if there is none, or {@link #SEVERAL}. */
+    /**
+     * Returns the number of the only member that may be believed to be at that address; -1 if there is none, or
+     * {@link #SEVERAL}.
+     */
     int resident(Address address) {
         return residents.get(slot(address)) - 1;
     }
@@ -70,17 +73,17 @@ final class Beliefs {
         return Addresses.index(address) & (ADDRESS_SLOTS - 1);
     }
 
-    /** The {@link SummedTable#hash} of that belief. */
+    /** Returns the {@link SummedTable#hash} of that belief. */
     long hash(int belief) {
         return hashes[belief];
     }
 
-    /** The number of the name, from 0; -1 if it has none. */
+    /** Returns the number of the name, from 0; -1 if it has none. */
     int number(String name) {
         return names.number(name);
     }
 
-    /** The number of the name, which gets one if it has none. */
+    /** Returns the name's number, and assigns one if it has none. */
     int add(String name) {
         int known = number(name);
         if (known >= 0) {
@@ -94,7 +97,7 @@ final class Beliefs {
         return number;
     }
 
-    /** The number of the belief about the member with that number; one table more holds it. */
+    /** Adds a reference to that belief about the member, and returns the belief's number. */
     int hold(int number, Member member) {
         int last = latest[number];
         if (last == NONE || !is(last, member)) {
@@ -105,7 +108,7 @@ final class Beliefs {
         return last;
     }
 
-    /** One table more holds the first belief about each member. In a warm start it has the number of the name. */
+    /** Adds a reference to the first belief about each member. In a warm start, that has the number of the name. */
     void holdFirst() {
         int members = names();
         for (int belief = 0; belief < members; belief++) {
@@ -113,7 +116,7 @@ final class Beliefs {
         }
     }
 
-    /** Whether any table holds a belief that passes the test. The member's time is 0. */
+    /** Returns whether any table holds a belief that passes the test. The member's time is 0. */
     boolean anyMatch(Predicate<Member> test) {
         for (int belief = 0; belief < made; belief++) {
             if (holders[belief] > 0 && test.test(member(belief, 0))) {
@@ -123,7 +126,7 @@ final class Beliefs {
         return false;
     }
 
-    /** One table less holds that belief. */
+    /** Removes a reference to a belief. */
     void release(int belief) {
         if (--holders[belief] > 0) {
             return;
@@ -141,7 +144,7 @@ final class Beliefs {
         free[freed++] = belief;
     }
 
-    /** The member as whoever holds that belief sees it, who came to it at that time. */
+    /** Returns the member as a node sees it that adopted the belief at that time. */
     Member member(int belief, long since) {
         Belief held = Objects.requireNonNull(beliefs[belief]);
         return new Member(held.claim, held.leaving, held.damped, since);

@@ -5,7 +5,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.sim.PacketArrival.Packet;
 import org.jspecify.annotations.Nullable;
 
-/** Carries packets from one machine to another: decides what becomes of each on its way, and counts it. */
+/** Carries packets between machines. It decides the fate of each, and counts it. */
 final class Carrier {
     private static final long LOST = -1;
 
@@ -25,19 +25,18 @@ final class Carrier {
     }
 
     /**
-     * Checks that this network can be had here.
+     * Checks that this simulation supports the network.
      *
-     * @throws IllegalArgumentException if it corrupts packets, and nobody knows what that does to them
+     * @throws IllegalArgumentException if the network corrupts packets and no {@link Damage} is set
      */
     void check(Network network) {
         if (network.corruption() > 0 && damage == null) {
-            throw new IllegalArgumentException(
-                    "corruption " + network.corruption()
-                            + " needs to know what flipped bits do to a packet: say SimulationBuilder.damage, as a new WireCodec()");
+            throw new IllegalArgumentException("corruption " + network.corruption()
+                    + " needs a model of flipped bits: set SimulationBuilder.damage, for example to a new WireCodec()");
         }
     }
 
-    /** A packet of that many bytes has been handed to the network. */
+    /** Takes a packet of that length from its sender. */
     void carry(SimNode from, SimNode to, Message message, int bytes) {
         Message carried = codec.packet(from, to, message);
         digest.of(carried);
@@ -82,7 +81,7 @@ final class Carrier {
         }
     }
 
-    /** How long the packet takes to leave the sender's uplink; -1 if there is no room for it. */
+    /** Returns how long the packet takes to leave the sender's uplink; -1 if there is no room for it. */
     private long uplink(Path path, SimNode from, int bytes) {
         long takes = path.uplink(from.index(), bytes, engine.now());
         if (takes < 0) {
@@ -90,7 +89,7 @@ final class Carrier {
         }
         Invariants checked = engine.invariants();
         if (checked != null && (takes < 0 || takes > engine.config().probeTimeoutNanos() / 2)) {
-            // Nothing that it says is in time, and nobody can tell that from silence.
+            // Nothing that it sends arrives in time, which others cannot tell from silence.
             checked.congested(from, engine.now() + Math.max(takes, 0));
         }
         return takes;
@@ -108,7 +107,7 @@ final class Carrier {
         engine.add(new PacketArrival(engine, time, to, from.index(), from.nextSequence(), packet));
     }
 
-    /** A packet that no node has sent reaches a machine after that time, wherever it says it comes from. */
+    /** Delivers a forged packet to a machine after that delay. */
     void inject(Address source, SimNode to, long sequence, Message message, long delay) {
         int bytes = engine.sizes().of(message) + engine.sizes().packetOverhead();
         Message carried = codec.packet(to, to, message);

@@ -5,7 +5,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
 import org.jspecify.annotations.Nullable;
 
-/** A node's member table that shows every change to the {@link Invariants} and counts along. */
+/** A member table that shows every change to the {@link Invariants}, and keeps its own counts. */
 final class CheckedTable extends ForwardingMemberTable {
     private final SimNode owner;
     private final Invariants invariants;
@@ -18,17 +18,17 @@ final class CheckedTable extends ForwardingMemberTable {
         this.invariants = invariants;
     }
 
-    /** How many members there must be, from the changes alone. */
+    /** Returns how many members there must be, from the changes alone. */
     int countedSize() {
         return size;
     }
 
-    /** How many live members there must be, from the changes alone. */
+    /** Returns how many live members there must be, from the changes alone. */
     int countedLive() {
         return live;
     }
 
-    /** The table behind has been filled with that many live members, which were checked in another table. */
+    /** Notes that the wrapped table was filled with that many live members, which were checked in another table. */
     void filled(int members) {
         size += members;
         live += members;

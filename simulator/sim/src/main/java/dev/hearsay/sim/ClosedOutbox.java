@@ -7,7 +7,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 
-/** For looking at messages: nothing may be sent while doing so. */
+/** An outbox that refuses everything, for inspecting messages. */
 final class ClosedOutbox implements Outbox {
     @Override
     public void send(Address to, Message message) {

@@ -2,7 +2,10 @@ package dev.hearsay.sim;
 
 import java.util.Arrays;
 
-/** An {@code int} for each index from 0, most of them 0: a hash table of the others, until an array of all is no larger. */
+/**
+ * An {@code int} for each index from 0, most of them 0. It keeps the others in a hash table, until a full array is no
+ * larger.
+ */
 final class CompactInts {
     private static final int FIRST_LENGTH = 8;
     private static final int GOLDEN_RATIO = 0x9E3779B9;
@@ -14,7 +17,7 @@ final class CompactInts {
     private int pairs;
     private int size;
 
-    /** The value at that index; 0 if it was never set. */
+    /** Returns the value at that index; 0 if it was never set. */
     int get(int index) {
         if (dense) {
             return index < cells.length ? cells[index] : 0;
@@ -25,7 +28,7 @@ final class CompactInts {
     void set(int index, int value) {
         size = Math.max(size, index + 1);
         if (dense && index < cells.length) {
-            // Without a look at the old value, nothing waits for memory.
+            // Writing without reading the old value avoids a wait for memory.
             cells[index] = value;
             return;
         }
@@ -49,7 +52,7 @@ final class CompactInts {
         cells[slot + 1] = value;
     }
 
-    /** Where the pair of that index is, or would be. At least half of the slots are free. */
+    /** Returns the slot of that index, or the free one where it would go. At least half of the slots are free. */
     private int slot(int index) {
         int mask = cells.length - 2;
         int slot = ((index * GOLDEN_RATIO) >>> Integer.numberOfLeadingZeros(mask)) & mask;

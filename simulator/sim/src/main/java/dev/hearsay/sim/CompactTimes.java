@@ -3,12 +3,12 @@ package dev.hearsay.sim;
 import java.util.Arrays;
 
 /**
- * A moment for each number from 0, most of them the same: in a simulation that begins with everybody known, only what
- * changes later has another. Costs nothing for the common one; 16 bytes for each other while these are few, and 8 bytes for
- * every number once they are many.
+ * A time for each number from 0, most of them equal: after a warm start, only entries that change later have their own.
+ * The common time costs nothing. Others cost 16 bytes each while they are few, and 8 bytes for every number once they
+ * are many.
  */
 final class CompactTimes {
-    /** Up to one of so many may differ before there is an array for all. */
+    /** Up to one number in this many may differ before a full array is used. */
     private static final int FEW = 16;
 
     private static final int FIRST_CAPACITY = 4;
@@ -21,7 +21,7 @@ final class CompactTimes {
     private int others;
     private boolean all;
 
-    /** The moment of that number; it must have been set. */
+    /** Returns the moment of that number; it must have been set. */
     long get(int number) {
         if (all) {
             return moments[number];

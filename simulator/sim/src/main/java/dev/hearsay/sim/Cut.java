@@ -12,13 +12,13 @@ public final class Cut {
     private final boolean bothWays;
     private final Stops what;
 
-    /** What does not get through. */
+    /** What a cut blocks. */
     enum Stops {
-        /** Nothing does. */
+        /** Everything. */
         ALL,
-        /** Nothing does, and the sender's own machine refuses its packets, so that it knows. */
+        /** Everything, and the sender's machine reports the error. */
         ALL_KNOWINGLY,
-        /** Packets, and connections from the senders; what the receivers have connected works. */
+        /** Packets, and connections that the senders open. Connections that the receivers open work. */
         WHAT_COMES_UNASKED,
         /** Packets. */
         PACKETS,
@@ -30,7 +30,7 @@ public final class Cut {
     private final int most;
 
     /**
-     * A cut that is about to be made.
+     * Creates a cut that is not active yet.
      *
      * @param text what is cut, for the trace
      * @param bothWays whether nothing gets from the receivers to the senders either
@@ -58,15 +58,15 @@ public final class Cut {
         faults.heal(this);
     }
 
-    /** Whether a packet of that many bytes does not get from that node to the other because of this cut. */
+    /** Returns whether this cut blocks a packet of that length from one node to the other. */
     boolean stopsPacket(int from, int to, int bytes) {
         return bytes > most && between(from, to);
     }
 
     /**
-     * The same of what goes over a stream.
+     * Returns whether this cut blocks a stream's data.
      *
-     * @param opening whether it is to be opened from there
+     * @param opening whether the sender is opening the stream
      */
     boolean stopsStream(int from, int to, boolean opening) {
         return switch (what) {
@@ -84,12 +84,12 @@ public final class Cut {
         return (senders.get(from) && receivers.get(to)) || (bothWays && senders.get(to) && receivers.get(from));
     }
 
-    /** Whether it stops everything between the node and another. */
+    /** Returns whether it stops everything between the node and another. */
     boolean severs(int node) {
         return what == Stops.ALL && touches(node);
     }
 
-    /** Whether it cuts anything off from the node, or the node from anything. */
+    /** Returns whether it blocks anything to or from the node. */
     boolean touches(int node) {
         return senders.get(node) || receivers.get(node);
     }

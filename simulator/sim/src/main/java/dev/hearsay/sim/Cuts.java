@@ -4,8 +4,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Cuts the network so that each cut can be healed by itself, where several overlap. Two members are connected again when the
- * last cut between them is healed; {@link Simulation#heal} heals all.
+ * Makes cuts that can be healed one by one, even where they overlap. Two members are connected again when the last cut
+ * between them is healed. {@link Simulation#heal} heals all.
  */
 public final class Cuts {
     private final Simulation sim;

@@ -9,11 +9,11 @@ import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Claim;
 
 /**
- * Finds out of what kind a message or timer is, and a hash of what it says, without reflection and without the hash codes
- * of enums, which differ from run to run.
+ * Computes the kind and a content hash of a message or timer. It avoids reflection and the hash codes of enums, which
+ * differ from run to run.
  */
 final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Handler {
-    /** Above all kinds. */
+    /** An upper bound of all kinds. */
     static final int KINDS = 51;
 
     static final int STREAM_FAILURE = 30;
@@ -26,30 +26,30 @@ final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Ha
     private int kind;
     private long hash;
 
-    /** Looks at a message. */
+    /** Digests a message. */
     void of(Message message) {
         hash = 0;
         message.deliver(NOWHERE, this, 0, CLOSED);
     }
 
-    /** Looks at a stream's request or reply. */
+    /** Digests a stream's request or reply. */
     void of(StreamMessage message) {
         hash = 0;
         message.deliver(0, this, 0, CLOSED);
     }
 
-    /** Looks at a timer. */
+    /** Digests a timer. */
     void of(Timer timer) {
         hash = 0;
         timer.fire(this, 0, CLOSED);
     }
 
-    /** The kind of what was looked at last: 0 to {@link #KINDS} - 1, stable from run to run. */
+    /** Returns the kind of the last input: 0 to {@link #KINDS} - 1, stable from run to run. */
     int kind() {
         return kind;
     }
 
-    /** A hash of what it says. */
+    /** Returns the hash of its content. */
     long hash() {
         return hash;
     }

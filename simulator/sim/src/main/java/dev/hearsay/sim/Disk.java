@@ -9,13 +9,13 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** What a machine keeps of the shared state when its process ends: everything, as it was at the last moment. */
+/** The shared state that a machine keeps when its process ends: everything, as it was at the last moment. */
 final class Disk {
     private final TreeMap<EntryId, Entry> entries = new TreeMap<>();
     private long inStep;
     private final Set<Long> replicas = new HashSet<>();
 
-    /** The process has told its application something. */
+    /** Stores what an event says about shared state. */
     void keep(Event event) {
         if (event instanceof Event.StateChanged changed) {
             Entry after = changed.after();
@@ -30,7 +30,7 @@ final class Disk {
         }
     }
 
-    /** A new process on that machine goes on with what is here. */
+    /** Loads the stored state into a new process. */
     void restore(Node core, long now, Outbox out) {
         core.state().restore(new TreeMap<>(entries).values(), inStep, replicas, now, out);
         replicas.add(core.state().replica());

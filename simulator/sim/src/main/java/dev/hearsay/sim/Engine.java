@@ -14,9 +14,9 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Virtual time and what happens in it: takes one occurrence after the other and hands it to the node it concerns. */
+/** Runs virtual time: takes one occurrence after the other, and hands each to its node. */
 final class Engine {
-    /** A driver reports at once when it is so late, or packets have waited so long to be sent. */
+    /** A driver reports at once when it is this late, or when packets have waited this long to be sent. */
     private static final long AT_ONCE_NANOS = 50_000_000;
 
     private final TimingWheel wheel = new TimingWheel();
@@ -95,17 +95,17 @@ final class Engine {
         return traffic.totals(inputs);
     }
 
-    /** An address that no machine has had. */
+    /** Returns an address that no machine has had. */
     Address nextAddress() {
         return addresses.next();
     }
 
-    /** The machine that has the address, or null. */
+    /** Returns the machine that has the address, or null. */
     @Nullable SimNode at(Address address) {
         return addresses.at(address);
     }
 
-    /** The machine gives its address up for another. */
+    /** Gives the machine a new address. */
     void move(SimNode node, Address next) {
         node.moveTo(next);
         addresses.taken(node);
@@ -124,7 +124,10 @@ final class Engine {
         now = Math.max(now, until);
     }
 
-    /** Lets the next thing happen, if it does up to and including that moment; else time comes to that moment. Whether it did. */
+    /**
+     * Runs the next occurrence and returns true if one is due by that moment, inclusive. Otherwise advances time to
+     * that moment.
+     */
     boolean step(long until) {
         Occurrence next = wheel.poll(until);
         if (next == null) {
@@ -136,12 +139,12 @@ final class Engine {
         return true;
     }
 
-    /** From now on an application ends its process itself when it has left. */
+    /** Leaves it to the applications to end their processes after a leave. */
     void letProcessesOutliveLeaving() {
         processesOutliveLeaving = true;
     }
 
-    /** An input has reached its machine: the process gets it, now or when it goes on. */
+    /** Gives an input to the machine's process, at once or when it resumes. */
     void input(Input input) {
         if (input.stale()) {
             traffic.missed(input);
@@ -161,7 +164,7 @@ final class Engine {
         }
     }
 
-    /** A slow process has got to the end of an input; its driver was that late when it began. */
+    /** Delivers an input that a slow process has finished. Its driver had that lag when it began. */
     void take(Input input, long lag) {
         if (input.stale()) {
             traffic.missed(input);
@@ -171,7 +174,7 @@ final class Engine {
         deliver(input);
     }
 
-    /** From now on each input takes the machine that long; 0: no time, and whatever has waited is taken at this moment. */
+    /** Sets the time that the machine needs for each input. With 0, waiting inputs are delivered at once. */
     void slow(SimNode node, Duration perInput) {
         Processor before = node.processor();
         Input begun = before == null ? null : before.drop();
@@ -184,7 +187,7 @@ final class Engine {
         }
     }
 
-    /** From now on the machine's clock runs faster by so many millionths; its timers come when it shows their time. */
+    /** Sets the drift of the machine's clock in ppm, and moves its timers accordingly. */
     void drift(SimNode node, double ppm) {
         MachineClock clock = node.clock();
         MachineClock.check(ppm);
@@ -197,12 +200,12 @@ final class Engine {
         }
     }
 
-    /** The moment at which the machine's clock will have counted so much more, as long as it keeps its speed. */
+    /** Returns the virtual time at which the machine's clock will have advanced by the delay, at its present speed. */
     long after(SimNode node, long delay) {
         return node.clock().after(delay, now);
     }
 
-    /** The process goes on. Its driver says first for how long it was away, and then hands it what has waited. */
+    /** Resumes the process. Its driver first reports the pause, and then delivers the waiting inputs. */
     void resume(SimNode node) {
         if (!node.isPaused()) {
             return;
@@ -213,7 +216,7 @@ final class Engine {
         deliverAll(waiting);
     }
 
-    /** The process can send and receive again: first leaves what it could not send, then it takes what waited for it. */
+    /** Unblocks the process. Its unsent packets leave first, and then it gets the waiting inputs. */
     void unblock(SimNode node) {
         long stuck = node.unsentFor(now);
         node.unblock().forEach(Runnable::run);
@@ -221,7 +224,7 @@ final class Engine {
         deliverAll(node.inbox().takeAll());
     }
 
-    /** What the driver of that machine measures, as it reports it. */
+    /** Reports a lag to the node, as its driver would. */
     private void report(SimNode node, long lag, long collection) {
         command(node, "was away", (core, localNow, out) -> core.onLoad(new Load(lag, collection, 0), localNow, out));
     }
@@ -248,13 +251,13 @@ final class Engine {
         acted(node);
     }
 
-    /** The scenario has a node do something. */
+    /** Runs a command of the scenario on a node. */
     void command(SimNode node, String text, Command action) {
         trace.command(now, node.index(), text);
         act(node, action);
     }
 
-    /** The application on a machine has its node do something. */
+    /** Runs a call of the machine's application on its node. */
     void act(SimNode node, Command action) {
         SimProcess process = node.running();
         action.on(process.core(), node.localTime(now), process);
@@ -296,19 +299,21 @@ final class Engine {
         carrier.carry(from, target, message, bytes);
     }
 
-    /** It is decided what becomes of a packet: when it arrives, or below 0 that it does not. */
+    /** Tells the listeners a packet's fate: its delay, or a negative number if it is lost. */
     void carried(SimNode from, SimNode to, Message message, long nanos) {
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).onCarried(from, to, message, nanos);
         }
     }
 
-    /** What carries packets. */
     Carrier carrier() {
         return carrier;
     }
 
-    /** What the other side gets of a stream's message; null for a side that is nowhere, which gets nothing. */
+    /**
+     * Counts a stream's message, and returns it as the receiver decodes it. {@code to} is null if no machine has the
+     * address.
+     */
     StreamMessage carry(SimNode from, @Nullable SimNode to, StreamMessage message) {
         traffic.streamMessages++;
         if (streamsCounted) {
@@ -322,7 +327,7 @@ final class Engine {
         from.streamBytesSent += bytes;
     }
 
-    /** A process takes what came over a stream. */
+    /** Counts the bytes that a process has taken from a stream. */
     void took(SimNode node, StreamMessage message) {
         if (streamsCounted) {
             node.streamBytesReceived += sizes.of(message);

@@ -18,13 +18,13 @@ final class EventReplay {
 
     private final Map<String, Debt> debts = new LinkedHashMap<>();
 
-    /** A table changes a member. */
+    /** Notes a change of a member in a table. */
     void changed(String name, @Nullable Member before, @Nullable Member after) {
         Debt open = debts.get(name);
         record(name, open == null ? before : open.told, after);
     }
 
-    /** The node has emitted an event. */
+    /** Settles the debt that an event tells of. */
     void emitted(Event event) {
         if (event instanceof Event.MemberEvent about && !debts.isEmpty()) {
             String name = about.member().name();

@@ -5,11 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** What the scenario breaks, and whom the {@link Invariants} excuse for that, and for how long. */
+/** Applies the scenario's faults, and tells the {@link Invariants} which nodes to excuse for how long. */
 final class Faults {
     /**
-     * A clock that is wrong by more than this, in millionths, has its node excused. Below, time limits are off by a tenth at
-     * most, which they have to spare: a probe waits for many round trips, and a suspicion for several chances to refute it.
+     * A node is excused if its clock drifts by more ppm than this. Below, timeouts are off by at most a tenth, which
+     * they can spare: a probe waits for many round trips, and a suspicion for several chances to refute it.
      */
     static final double TOLERATED_PPM = 100_000;
 
@@ -39,14 +39,14 @@ final class Faults {
         return cut(text, senders, receivers, false, Cut.Stops.ALL_KNOWINGLY, -1);
     }
 
-    /** A part of what the senders send. */
+    /** Blocks a part of what the senders send. */
     Cut cut(Cut.Stops what, Collection<SimNode> senders, Collection<SimNode> receivers) {
         String text = "cut " + senders + " -> " + receivers + ": " + what;
         note(-1, text);
         return cut(text, senders, receivers, false, what, -1);
     }
 
-    /** Excuses nobody: what is important is short, or goes over streams. */
+    /** Excuses nobody, because the important messages are short or go over streams. */
     Cut narrow(Collection<SimNode> some, Collection<SimNode> others, int most) {
         String text = "packets above " + most + " bytes are lost between " + some + " and " + others;
         note(-1, text);
@@ -69,7 +69,7 @@ final class Faults {
         return cut;
     }
 
-    /** Excuses nobody: all others reach both. */
+    /** Excuses nobody, because all others reach both ends. */
     Cut cutLink(SimNode one, SimNode other) {
         String text = "cut the link between " + one + " and " + other;
         note(-1, text);
@@ -115,7 +115,7 @@ final class Faults {
         engine.links().become(one, other, next);
     }
 
-    /** For the trace: what is the same for equal networks. */
+    /** Describes a network for the trace, in the same words for equal networks. */
     private static String text(Network network) {
         String text = "loses " + network.loss() + ", duplicates " + network.duplication();
         text += network.reordering() == 0 ? "" : ", reorders " + network.reordering();
@@ -158,7 +158,7 @@ final class Faults {
         judge(node, before);
     }
 
-    /** Whether something about the machine makes it wrong about others. */
+    /** Returns whether a fault of the machine makes it misjudge others. */
     private boolean misjudges(SimNode node) {
         return engine.links().degraded(node.index()) || node.isSlow() || Math.abs(node.drift()) > TOLERATED_PPM;
     }
@@ -181,7 +181,7 @@ final class Faults {
         }
     }
 
-    /** The excuse ends with the last thing that was wrong with the node. */
+    /** Ends the node's excuse once its last fault is over. */
     void endExcuse(SimNode node) {
         Invariants checked = engine.invariants();
         if (checked != null

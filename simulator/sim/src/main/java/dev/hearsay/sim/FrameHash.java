@@ -6,7 +6,10 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateFrame;
 import java.util.List;
 
-/** A hash of what is said about shared state: of the hashes of entries, counts and cells; the same on every machine. */
+/**
+ * Hashes a frame of shared state from its entries' hashes, its counts and its cells. The result is the same on every
+ * machine.
+ */
 public final class FrameHash {
     private long hash;
 
@@ -14,7 +17,7 @@ public final class FrameHash {
         hash = Prng.mix(type);
     }
 
-    /** The hash of what is said. */
+    /** Returns the frame's hash. */
     public static long of(StateFrame frame) {
         if (frame instanceof StateFrame.News news) {
             FrameHash all = new FrameHash(1);
@@ -77,7 +80,7 @@ public final class FrameHash {
         return this;
     }
 
-    /** Its own hash is of all it says; but one that was changed on the way still has the one it had. */
+    /** An entry's own hash covers its content, but stays the same if the entry is damaged in transit. */
     private FrameHash entry(Entry entry) {
         return number(entry.hash()).number(entry.intact() ? 1 : 0);
     }

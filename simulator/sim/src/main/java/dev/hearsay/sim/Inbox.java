@@ -5,7 +5,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
-/** What has reached a machine and waits until its process takes it. Of packets it holds as many as a socket does. */
+/** The inputs that have reached a machine and wait for its process. It holds as many packets as a socket does. */
 final class Inbox {
     private final Deque<Input> waiting = new ArrayDeque<>();
     private int packets;
@@ -22,7 +22,7 @@ final class Inbox {
         return true;
     }
 
-    /** Takes back what the process had begun with and did not get to the end of. */
+    /** Puts back an input that the process had not finished. */
     void putBack(Input input) {
         packets += input instanceof PacketArrival ? 1 : 0;
         waiting.addFirst(input);
@@ -32,7 +32,7 @@ final class Inbox {
         return waiting.size();
     }
 
-    /** The timer, or else the message, that has waited longest; null if there is none. */
+    /** Returns the timer, or else the message, that has waited longest; null if there is none. */
     @Nullable Input next(boolean timer) {
         for (Iterator<Input> each = waiting.iterator(); each.hasNext(); ) {
             Input input = each.next();
@@ -46,8 +46,8 @@ final class Inbox {
     }
 
     /**
-     * Everything, in the order in which an event loop takes it: it has woken for the first thing that happened. If that was a
-     * timer, all timers that have come due are first; if it was a packet, it reads a few and then turns to the timers.
+     * Takes all inputs in the order of an event loop, which wakes for the first one. If that is a timer, all due timers
+     * come first. If it is a packet, a few packets precede the timers.
      */
     Deque<Input> takeAll() {
         int before = waiting.peek() instanceof TimerDue ? 0 : SimNode.PACKETS_BEFORE_TIMERS;

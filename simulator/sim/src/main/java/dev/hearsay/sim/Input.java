@@ -9,18 +9,18 @@ abstract class Input extends Occurrence {
         this.node = node;
     }
 
-    /** Whether the input no longer concerns anybody: its process is gone, or its stream was answered already. */
+    /** Returns whether the input is obsolete: its process is gone, or its stream was answered already. */
     abstract boolean stale();
 
     /** Hands the input over. Called only while a process runs there and {@link #stale} is false. */
     abstract void deliver(SimProcess process, long localNow);
 
-    /** What kind of input this is, one of {@link Digest}'s numbers. */
+    /** Returns what kind of input this is, one of {@link Digest}'s numbers. */
     abstract int kind();
 
-    /** A hash of what the input says. */
+    /** Returns a hash of the input's content. */
     abstract long digest();
 
-    /** What the input says, for people. */
+    /** Returns the input's content, for people. */
     abstract Object content();
 }

@@ -15,27 +15,30 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What must hold after every event. Only the node that acted is looked at, and of its table only what it changed, so
- * that checking costs a constant amount per change.
+ * Checks what must hold after every event. It looks only at the node that acted, and only at the entries that it
+ * changed, so each change costs constant time.
  *
  * <ol>
- *   <li>In one node's eyes, a member's incarnation never goes back.
+ *   <li>In each node's table, a member's incarnation never goes back.
  *   <li>Nobody but the member itself raises its incarnation.
- *   <li>A member that is up and reachable is declared dead by nobody. Excused are members that were down, paused or cut
- *       off by the scenario, until {@linkplain #grace a while} after it ended: old suspicions must run out first. So are
- *       those that it made lose packets, slow, or have a clock that is wrong by more than a tenth, and their verdicts; and
- *       for that while those whose uplink dropped a packet, or held one up for half a probe timeout. While a
- *       network loses, corrupts or delays packets at random, and for the same while after, SWIM promises less: such a verdict
- *       must be taken back within that while. So must one that a node comes to when it reads what waited while it was paused
- *       or blocked: that may be the news of a death that was true. And so must one about an address that the member had
- *       before it was started elsewhere: there it is dead indeed. A cut link excuses its ends only while too few others can probe across it.
+ *   <li>Nobody declares a member dead that is up and reachable, with the exceptions below.
  *   <li>A node believes itself alive, or to have left because it was told to.
  *   <li>Replaying a node's member events gives its member list ({@link EventReplay}).
  *   <li>The counts of a table are the counts of its content.
  *   <li>No packet exceeds {@link Config#packetBytes()}, no table {@link Config#maxMembers()}.
  * </ol>
  *
- * While somebody lies, the first three do not hold, and there are members that nobody started.
+ * <p>A member that was down, paused or cut off is excused until a {@linkplain #grace grace period} after the fault, so
+ * that old suspicions can run out. So is a member that loses packets, is slow or has a clock that drifts by more than a
+ * tenth, and its own verdicts are excused too. The same holds for a grace period after its uplink has dropped a packet,
+ * or delayed one for half a probe timeout. A cut link excuses its ends only while too few others can probe across it.
+ *
+ * <p>Some false verdicts are allowed, but must be taken back within a grace period. That applies while the network
+ * loses, corrupts or delays packets at random, and for a grace period after. It applies when a node reads what waited
+ * during a pause or block, which may be news of a real death. And it applies to the former address of a member that was
+ * restarted elsewhere.
+ *
+ * <p>With an {@link Adversary}, the first three invariants do not hold, and there are members that nobody started.
  */
 public final class Invariants {
     private static final long NEVER = Long.MIN_VALUE;
@@ -53,7 +56,7 @@ public final class Invariants {
     private int falseVerdicts;
     private long lossyUntil = NEVER;
 
-    /** A reachable member was declared dead; by the deadline that must have changed. */
+    /** A false verdict, which must be taken back by the deadline. */
     private record Verdict(long deadline, SimNode observer, SimNode subject, Member verdict) {}
 
     Invariants(Engine engine, boolean hostile) {
@@ -70,8 +73,8 @@ public final class Invariants {
     }
 
     /**
-     * How long after a fault its victims may still be declared dead, in nanoseconds: the longest suspicion there is, and
-     * half as long again for its news to spread.
+     * Returns how long after a fault its victims may still be declared dead, in nanoseconds: the longest suspicion
+     * there is, and half as long again for its news to spread.
      */
     static long grace(Config config, int nodes) {
         int digits = Integer.toString(nodes).length();
@@ -79,45 +82,48 @@ public final class Invariants {
         return suspicion + suspicion / 2;
     }
 
-    /** The scenario does something to the node: whatever others believe of it from now on is excused. */
+    /** Excuses whatever others believe of the node from here on. */
     void excuse(SimNode node) {
         excusedUntil[node.index()] = ALWAYS;
     }
 
-    /** The scenario takes from the node what it needs to judge: what it believes of others is excused from now on. */
+    /** Excuses whatever the node believes of others from here on. */
     void distrust(SimNode node) {
         distrustedUntil[node.index()] = ALWAYS;
     }
 
-    /** The node can judge again. */
+    /** Trusts the node's verdicts again after a grace period. */
     void trust(SimNode node, long now) {
         distrustedUntil[node.index()] = now + grace;
     }
 
-    /** At this moment the node reads what has waited for it: it may hear of a death that is long over, and then that it is. */
+    /**
+     * Notes that the node is reading inputs that have waited. It may hear of an old death before it hears of the
+     * return.
+     */
     void readsOld(SimNode node, long now) {
         readsOldAt[node.index()] = now;
     }
 
-    /** For a while nothing that the node sends is in time: what it believes of others, and they of it, is excused for longer. */
+    /** Excuses the node and its verdicts until a grace period after its uplink is free. */
     void congested(SimNode node, long until) {
         int at = node.index();
         excusedUntil[at] = Math.max(excusedUntil[at], until + grace);
         distrustedUntil[at] = Math.max(distrustedUntil[at], until + grace);
     }
 
-    /** The network stops losing packets. */
+    /** Notes that the network has stopped losing packets. */
     void lossEnds(long now) {
         lossyUntil = now + grace;
     }
 
-    /** The node is well again. */
+    /** Ends the node's excuse after a grace period. */
     void endExcuse(SimNode node, long now) {
         int at = node.index();
         excusedUntil[at] = excusedUntil[at] == ALWAYS ? now + grace : Math.max(excusedUntil[at], now + grace);
     }
 
-    /** A node is about to enter, or to change, a member in its table. */
+    /** Checks a member that a node is about to add to its table, or to change. */
     void changed(SimNode observer, @Nullable Member before, Member after) {
         replay.changed(after.name(), before, after);
         if (!hostile && before != null && Incarnation.newer(before.incarnation(), after.incarnation())) {
@@ -158,17 +164,20 @@ public final class Invariants {
         }
     }
 
-    /** A node is about to forget a member. */
+    /** Notes that a node is about to forget a member. */
     void removed(String name, @Nullable Member before) {
         replay.changed(name, before, null);
     }
 
-    /** The node that acts has emitted an event. */
+    /** Notes an event of the node that is acting. */
     void emitted(Event event) {
         replay.emitted(event);
     }
 
-    /** Whether a member is at one end of a cut link, and all that the other end asks to probe it may be unable to. */
+    /**
+     * Returns whether a member is at one end of a cut link, and all helpers that the other end picks may be unable to
+     * probe it.
+     */
     private boolean lacksHelpers(SimNode member) {
         List<Cut> cuts = engine.links().cuts();
         IntPredicate severed = node -> cuts.stream().anyMatch(cut -> cut.severs(node));
@@ -184,7 +193,7 @@ public final class Invariants {
         return others - able >= Math.min(others, engine.config().indirectProbes());
     }
 
-    /** How often a member that was up and reachable was declared dead, by one observer each. */
+    /** Returns how often an observer declared a member dead that was up and reachable. */
     int falseVerdicts() {
         return falseVerdicts;
     }
@@ -197,7 +206,7 @@ public final class Invariants {
         if (!excused && verdict.observer.isUp() && !lacksHelpers(subject)) {
             Member now = verdict.observer.sees(subject.name());
             if (now != null && now.equals(verdict.verdict)) {
-                throw violated(verdict.observer, "it has not taken back for too long: " + now);
+                throw violated(verdict.observer, "it has kept a false verdict for too long: " + now);
             }
         }
     }
@@ -210,7 +219,7 @@ public final class Invariants {
         }
     }
 
-    /** The node has acted. */
+    /** Checks a node after it has acted. */
     void after(SimNode node) {
         String untold = replay.takeUntold();
         if (untold != null) {
@@ -239,7 +248,7 @@ public final class Invariants {
         }
     }
 
-    /** The node has made a packet of that many bytes. */
+    /** Checks the length of a packet. */
     void packet(SimNode node, int bytes) {
         if (bytes > engine.config().packetBytes()) {
             throw violated(node, "it sends " + bytes + " bytes in one packet");

@@ -19,7 +19,7 @@ public interface Latency {
     }
 
     /**
-     * Evenly distributed between two bounds, both included.
+     * Returns a uniform distribution between two bounds, both included.
      *
      * @throws IllegalArgumentException if a bound is negative or they are in the wrong order
      */

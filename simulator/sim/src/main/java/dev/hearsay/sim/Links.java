@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The network as it is now: who is cut off from whom, and what happens to each message on its way.
+ * The present network: who is cut off from whom, and what happens to each message on its way.
  *
- * <p>Fate and latency are a hash of (seed, from, to, kind, number), where the number counts what the sender has sent of that
- * kind.
+ * <p>Fate and latency are a hash of (seed, from, to, kind, number), where the number counts what the sender has sent of
+ * that kind.
  *
  * <p>Only uplinks have a bandwidth: gossip's messages are too small for fan-in to matter. Streams do not share the
  * packets' queue, where a push/pull would delay pings in a way that TCP's windows prevent.
@@ -30,7 +30,7 @@ final class Links {
     private final List<Cut> cuts = new ArrayList<>();
     private final Map<Integer, Degraded> degraded = new HashMap<>();
 
-    /** Wherever nothing else was said. */
+    /** The path for zones without a network of their own. */
     private final Path common;
 
     private final Zones zones;
@@ -45,7 +45,7 @@ final class Links {
         this.between = zones.members() == 0 ? new Path[0] : paths();
     }
 
-    /** Where zones have the same network, they have the same path: a member has one uplink into all of them. */
+    /** Zones with equal networks share a path, so that a member has one uplink into all of them. */
     private Path[] paths() {
         List<Path> known = new ArrayList<>(List.of(common));
         Path[] paths = new Path[zones.count() * zones.count()];
@@ -67,7 +67,7 @@ final class Links {
         return common.network();
     }
 
-    /** All networks that there are. */
+    /** Returns all networks that there are. */
     List<Network> networks() {
         List<Network> all = new ArrayList<>(List.of(network()));
         for (Path path : between) {
@@ -80,12 +80,12 @@ final class Links {
         common.become(next);
     }
 
-    /** The network from one zone to another. */
+    /** Returns the network from one zone to another. */
     Network network(int from, int to) {
         return between.length == 0 ? network() : between[from * zones.count() + to].network();
     }
 
-    /** From now on the network between two zones, in both directions, is that one. */
+    /** Sets the network between two zones, in both directions. */
     void become(int one, int other, Network next) {
         if (between.length == 0) {
             become(next);
@@ -96,17 +96,17 @@ final class Links {
         between[other * zones.count() + one] = path;
     }
 
-    /** What a message from that node to the other goes through. */
+    /** Returns the path from one node to another. */
     Path path(int from, int to) {
         return between.length == 0 ? common : between[zones.of(from) * zones.count() + zones.of(to)];
     }
 
-    /** Whether packets get lost somewhere, or as good as. */
+    /** Returns whether any network loses packets, or delays or corrupts them. */
     boolean lossy() {
         return networks().stream().anyMatch(Network::lossy);
     }
 
-    /** How many bytes of packets have not left the node's uplinks yet. */
+    /** Returns how many bytes of packets have not left the node's uplinks yet. */
     long queued(int node, long now) {
         if (between.length == 0) {
             return common.queued(node, now);
@@ -137,7 +137,7 @@ final class Links {
         return List.copyOf(cuts);
     }
 
-    /** From now on the machine loses that share of what reaches it, and of what it sends; 0 and 0: none any more. */
+    /** Sets the shares of incoming and outgoing packets that the machine loses. */
     void degrade(SimNode node, double lossIn, double lossOut) {
         Network.share("lossIn", lossIn);
         Network.share("lossOut", lossOut);
@@ -156,7 +156,7 @@ final class Links {
         cuts.clear();
     }
 
-    /** Whether a packet of that many bytes does not get there because something is cut. */
+    /** Returns whether a packet of that many bytes does not get there because something is cut. */
     boolean stopsPacket(int from, int to, int bytes) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).stopsPacket(from, to, bytes)) {
@@ -166,7 +166,7 @@ final class Links {
         return false;
     }
 
-    /** The same of what goes over a stream, which is to be opened by it or not. */
+    /** Returns whether a cut blocks a stream's data, or with {@code opening} its connection. */
     boolean stopsStream(int from, int to, boolean opening) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).stopsStream(from, to, opening)) {
@@ -176,7 +176,7 @@ final class Links {
         return false;
     }
 
-    /** Whether the sender's own machine refuses what it sends there. */
+    /** Returns whether the sender's own machine refuses what it sends there. */
     boolean refuses(int from, int to) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).refuses(from, to)) {
@@ -186,7 +186,7 @@ final class Links {
         return false;
     }
 
-    /** Whether anything is cut off from the node, or the node from anything. */
+    /** Returns whether anything is cut off from the node, or the node from anything. */
     boolean touches(int node) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).touches(node)) {
@@ -196,14 +196,14 @@ final class Links {
         return false;
     }
 
-    /** The random bits that decide everything about one message. */
+    /** Returns the random bits that decide everything about one message. */
     long fate(int from, int to, int kind, int number) {
         long pair = ((long) from << 32) | to;
         long which = ((long) kind << 32) | (number & 0xFFFFFFFFL);
         return Prng.mix(Prng.mix(seed ^ (pair * LOSS)) + which * TWICE);
     }
 
-    /** Whether a packet with that fate gets lost, on the way or in one of the two machines. */
+    /** Returns whether a packet with that fate gets lost, on the way or in one of the two machines. */
     boolean lost(int from, int to, long fate) {
         return lost(path(from, to), from, to, fate);
     }
@@ -222,8 +222,8 @@ final class Links {
     }
 
     /**
-     * How long one way of a stream takes: whatever is lost is sent again after 200 ms, then twice that, and so on (TCP's
-     * back-off), and so is what arrives corrupted; -1 if it never gets through.
+     * Returns how long one way of a stream takes; -1 if it never gets through. Lost or corrupted data is sent again
+     * after 200 ms, and then after doubling pauses (TCP's back-off).
      */
     long streamLatency(int from, int to, long fate, int leg) {
         Path path = path(from, to);

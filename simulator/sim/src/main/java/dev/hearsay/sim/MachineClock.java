@@ -1,18 +1,18 @@
 package dev.hearsay.sim;
 
 /**
- * A machine's monotonic clock: counts from an origin of its own, and may run faster or slower than virtual time. It never
- * jumps and never runs backwards, whatever its speed becomes.
+ * A machine's monotonic clock. It has an origin of its own, and may run faster or slower than virtual time. It never
+ * jumps or runs backwards when its speed changes.
  */
 final class MachineClock {
-    /** A machine's clock may lose or gain at most so much: half, in millionths. */
-    static final double MOST_PPM = 500_000;
+    /** The greatest drift: half the speed, in ppm. */
+    static final double MAX_PPM = 500_000;
 
     private static final long BILLION = 1_000_000_000L;
 
     private long origin;
 
-    /** It showed this, counted from its origin, when its speed last changed, and that was then. */
+    /** Its reading since its origin at the last change of speed, and the virtual time of that change. */
     private long base;
 
     private long since;
@@ -29,12 +29,12 @@ final class MachineClock {
         origin = uptime - elapsed(now);
     }
 
-    /** What it shows at that virtual time, in nanoseconds. */
+    /** Returns what it shows at that virtual time, in nanoseconds. */
     long local(long now) {
         return origin + elapsed(now);
     }
 
-    /** How much it has counted by that virtual time; it must not lie before the last change of speed. */
+    /** Returns how much it has counted by that virtual time, which must not precede the last change of speed. */
     long elapsed(long now) {
         long passed = now - since;
         // In two parts, as the product would overflow after some hours.
@@ -43,7 +43,7 @@ final class MachineClock {
                 : base + passed + passed / BILLION * gain + Math.floorDiv(passed % BILLION * gain, BILLION);
     }
 
-    /** The first virtual time at which it shows as much as that, if that is not before {@code now}. */
+    /** Returns the first virtual time at which it shows {@code local}, which must not be in the past. */
     long when(long local, long now) {
         long left = local - local(now);
         if (gain == 0) {
@@ -51,7 +51,7 @@ final class MachineClock {
         }
         long speed = BILLION + gain;
         long time = now + left / speed * BILLION + left % speed * BILLION / speed;
-        // Fractions that are not shown make up to a nanosecond of its time, which is two of ours at half speed.
+        // Rounding hides up to a nanosecond of its time, which is two virtual ones at half speed.
         time = Math.max(now, time - 2);
         while (local(time) < local) {
             time++;
@@ -59,7 +59,7 @@ final class MachineClock {
         return time;
     }
 
-    /** The moment at which it will have counted so much more. */
+    /** Returns the virtual time at which it will have advanced by the delay. */
     long after(long delay, long now) {
         return gain == 0 ? now + delay : when(local(now) + delay, now);
     }
@@ -70,20 +70,20 @@ final class MachineClock {
      * @throws IllegalArgumentException if it is out of range
      */
     static void check(double ppm) {
-        if (!(ppm >= -MOST_PPM && ppm <= MOST_PPM)) {
+        if (!(ppm >= -MAX_PPM && ppm <= MAX_PPM)) {
             throw new IllegalArgumentException(
                     "drift " + ppm + " is out of range: must be -500000 to 500000 millionths (ppm)");
         }
     }
 
-    /** From now on it runs at another speed. */
+    /** Changes its speed. */
     void drift(double ppm, long now) {
         base = elapsed(now);
         since = now;
         gain = Math.round(ppm * 1_000);
     }
 
-    /** How much faster than virtual time it runs, in millionths; below 0 if slower. */
+    /** Returns how much faster than virtual time it runs, in millionths; below 0 if slower. */
     double ppm() {
         return gain / 1e3;
     }

@@ -18,7 +18,7 @@ final class Names {
 
     private int last;
 
-    /** The names of these machines, numbered by their places in the list. */
+    /** Numbers the names of these machines by their places in the list. */
     static Names of(List<SimNode> nodes) {
         Names names = new Names();
         nodes.forEach(node -> names.add(node.name()));
@@ -29,7 +29,7 @@ final class Names {
         return numbers.size();
     }
 
-    /** The number of the name; -1 if it has none. */
+    /** Returns the number of the name; -1 if it has none. */
     @SuppressWarnings("ReferenceEquality") // A shortcut: the map finds an equal name.
     int number(String name) {
         if (names[last] == name) {

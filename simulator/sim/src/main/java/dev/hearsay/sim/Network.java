@@ -5,20 +5,21 @@ import java.time.Duration;
 /**
  * What the network does to packets when nothing is broken. Immutable.
  *
- * <p>It may be another one between two {@link Zones}. Partitions and changes of the network are faults of the scenario; see
- * {@link Simulation}.
+ * <p>{@link Zones} may have different networks between them. Partitions and changes of the network are faults of the
+ * scenario; see {@link Simulation}.
  *
- * @param latency one way. A packet with a lower one overtakes others
+ * @param latency one way. Packets with different latencies overtake each other
  * @param loss share of packets that vanish, 0 to 1. Streams do not lose data: they take longer, as TCP sends it again
  * @param duplication share of packets that arrive twice, 0 to 1
  * @param reordering share of packets that take longer than {@code latency} says, 0 to 1, so that others overtake them
  * @param reorderBy by how much longer these take
  * @param corruption share of packets of which one to three bits arrive flipped, 0 to 1. Above 0 it needs
  *     {@link SimulationBuilder#damage}. A stream takes longer, as TCP notices and sends again
- * @param bandwidth what the uplink of each member carries, in bytes a second, 0 to {@value #MAX_BANDWIDTH}; 0 for as much as
- *     there is. UDP payload counts, headers do not
- * @param queueBytes how many bytes of packets may wait in that uplink, those being sent included: a packet that would make it
- *     more is dropped, unless nothing else waits. 0 to {@value #MAX_QUEUE_BYTES}; of no effect without {@code bandwidth}
+ * @param bandwidth what the uplink of each member carries, in bytes a second, 0 to {@value #MAX_BANDWIDTH}; 0 for no
+ *     limit. UDP payload counts, headers do not
+ * @param queueBytes how many bytes of packets may wait in that uplink, those being sent included: a packet that would
+ *     make it more is dropped, unless nothing else waits. 0 to {@value #MAX_QUEUE_BYTES}; ignored without
+ *     {@code bandwidth}
  */
 public record Network(
         Latency latency,
@@ -65,27 +66,27 @@ public record Network(
         return new Network(Latency.heavyTailed(Duration.ofNanos(150_000), Duration.ofMillis(10)), 0, 0);
     }
 
-    /** Across regions: 20 to 80 ms one way, one packet in 1,000 lost. */
+    /** Returns a network across regions: 20 to 80 ms one way, and one packet in 1,000 lost. */
     public static Network wan() {
         return new Network(Latency.uniform(Duration.ofMillis(20), Duration.ofMillis(80)), 0.001, 0);
     }
 
-    /** Every packet takes exactly that long. */
+    /** Returns a lossless network with a constant latency. */
     public static Network fixed(Duration latency) {
         return new Network(Latency.fixed(latency), 0, 0);
     }
 
-    /** The same network with another share of lost packets, 0 to 1. */
+    /** Returns a copy with this share of lost packets, 0 to 1. */
     public Network withLoss(double share) {
         return new Network(latency, share, duplication, reordering, reorderBy, corruption, bandwidth, queueBytes);
     }
 
-    /** The same network with another share of packets that arrive twice, 0 to 1. */
+    /** Returns a copy with this share of packets that arrive twice, 0 to 1. */
     public Network withDuplication(double share) {
         return new Network(latency, loss, share, reordering, reorderBy, corruption, bandwidth, queueBytes);
     }
 
-    /** The same network with another latency. */
+    /** Returns a copy with this latency. */
     public Network withLatency(Latency other) {
         return new Network(other, loss, duplication, reordering, reorderBy, corruption, bandwidth, queueBytes);
     }
@@ -107,7 +108,7 @@ public record Network(
         return withReordering(share, Latency.uniform(Duration.ZERO, upTo));
     }
 
-    /** The same network with another share of packets that arrive with flipped bits, 0 to 1. */
+    /** Returns a copy with this share of packets that arrive with flipped bits, 0 to 1. */
     public Network withCorruption(double share) {
         return new Network(latency, loss, duplication, reordering, reorderBy, share, bandwidth, queueBytes);
     }
@@ -117,12 +118,12 @@ public record Network(
         return new Network(latency, loss, duplication, reordering, reorderBy, corruption, bytesPerSecond, queueBytes);
     }
 
-    /** The same network with another length of the queue in each uplink, in bytes. */
+    /** Returns a copy with this size of each uplink's queue, in bytes. */
     public Network withQueueBytes(long bytes) {
         return new Network(latency, loss, duplication, reordering, reorderBy, corruption, bandwidth, bytes);
     }
 
-    /** Whether packets may vanish, or come so late or so broken that they might as well have. */
+    /** Returns whether packets may be lost, or arrive too late or too damaged to be of use. */
     boolean lossy() {
         return loss > 0 || corruption > 0 || reordering > 0;
     }

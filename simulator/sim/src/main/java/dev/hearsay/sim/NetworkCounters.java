@@ -14,7 +14,7 @@ final class NetworkCounters {
     long streamMessages;
     long streamBytes;
 
-    /** An input found nobody; only packets count, as timers and streams of a dead process are nobody's loss. */
+    /** Counts a packet that found no process. Timers and streams of a dead process do not count. */
     void missed(Input input) {
         if (input instanceof PacketArrival) {
             packetsMissed++;

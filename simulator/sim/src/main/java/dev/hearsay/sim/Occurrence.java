@@ -27,7 +27,7 @@ abstract class Occurrence implements Comparable<Occurrence> {
         this.sequence = sequence;
     }
 
-    /** Its time has come: acts on the machine, and hands the process an input if one follows. */
+    /** Acts on the machine when the time has come, and gives its process any input that follows. */
     abstract void arrive();
 
     @Override

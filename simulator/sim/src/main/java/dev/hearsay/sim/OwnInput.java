@@ -1,6 +1,6 @@
 package dev.hearsay.sim;
 
-/** An input that a process has caused itself, and that concerns nobody once the process is gone. */
+/** An input that a process has caused itself, and that is obsolete once the process is gone. */
 abstract class OwnInput extends Input {
     final SimProcess process;
 

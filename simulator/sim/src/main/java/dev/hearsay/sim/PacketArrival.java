@@ -14,7 +14,7 @@ final class PacketArrival extends Input {
     private final long digest;
 
     /**
-     * What travels.
+     * A packet in transit.
      *
      * @param source where it says it comes from
      * @param bytes its length as it was sent
@@ -39,7 +39,7 @@ final class PacketArrival extends Input {
         engine.input(this);
     }
 
-    /** Nobody listens there any more, or the machine has got another address meanwhile. */
+    /** A packet is stale if the process is gone, or the machine has changed its address. */
     @Override
     boolean stale() {
         return node.process() == null || !node.address().equals(destination);

@@ -3,7 +3,10 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Prng;
 import java.util.Arrays;
 
-/** A {@link Network} in use, from one zone to another or everywhere: its shares as thresholds, and what waits in uplinks. */
+/**
+ * A {@link Network} in use, between two zones or everywhere. It holds the shares as thresholds, and the queues of the
+ * uplinks.
+ */
 final class Path {
     private static final long LOSS = 0x9E3779B97F4A7C15L;
     private static final long TWICE = 0x3C6EF372FE94F82AL;
@@ -19,7 +22,7 @@ final class Path {
     private long laterBelow;
     private long corruptedBelow;
 
-    // By the index of the sender: when all that its uplink has been given will have left it.
+    // By the index of the sender: when its uplink will be empty.
     private long[] packetsLeft = {};
     private long[] streamsLeft = {};
     private long[] transfersLeft = {};
@@ -41,7 +44,7 @@ final class Path {
         corruptedBelow = threshold(next.corruption());
     }
 
-    /** A share of all numbers below 2^32. */
+    /** Converts a share to a threshold for random 32-bit numbers. */
     static long threshold(double share) {
         return (long) (share * 0x1p32);
     }
@@ -58,22 +61,22 @@ final class Path {
         return corruptedBelow != 0 && Prng.mix(fate + CORRUPTED) >>> 32 < corruptedBelow;
     }
 
-    /** What decides which bits of a packet are flipped. */
+    /** Returns the random bits that decide which bits of a packet are flipped. */
     static long whichBits(long fate) {
         return Prng.mix(fate + WHICH_BITS);
     }
 
-    /** How long a stream's data takes one way. */
+    /** Returns how long a stream's data takes one way. */
     long latency(long fate) {
         return network.latency().nanos(Prng.mix(fate));
     }
 
-    /** How long a packet takes. */
+    /** Returns how long a packet takes. */
     long packetLatency(long fate) {
         return latency(fate) + later(fate);
     }
 
-    /** How long the second copy of a packet takes. */
+    /** Returns how long the second copy of a packet takes. */
     long secondLatency(long fate) {
         return network.latency().nanos(Prng.mix(fate + SECOND_WAY)) + later(fate + SECOND_WAY);
     }
@@ -84,12 +87,12 @@ final class Path {
                 : 0;
     }
 
-    /** Whether uplinks carry only so much. */
+    /** Returns whether uplinks have a limited bandwidth. */
     boolean limited() {
         return network.bandwidth() != 0;
     }
 
-    /** How long a packet of that length takes from now until it has left the sender's uplink; -1 if there is no room for it. */
+    /** Queues a packet in the sender's uplink. Returns how long it takes to leave; -1 if there is no room. */
     long uplink(int sender, int bytes, long now) {
         packetsLeft = with(packetsLeft, sender);
         long waits = Math.max(0, packetsLeft[sender] - now);
@@ -102,8 +105,8 @@ final class Path {
     }
 
     /**
-     * How long data of that length takes from now until the sender's uplink has carried it: one stream's after the other's.
-     * -1 if that is longer than anybody waits: then it takes no room.
+     * Queues a stream's data in the sender's uplink, and returns how long it takes to leave. Returns -1, and queues
+     * nothing, if that exceeds the patience.
      */
     long streamUplink(int sender, long bytes, long now, long patience) {
         streamsLeft = with(streamsLeft, sender);
@@ -129,7 +132,7 @@ final class Path {
         return transfersLeft[sender] - now;
     }
 
-    /** How many bytes of packets have not left the sender's uplink yet. */
+    /** Returns how many bytes of packets have not left the sender's uplink yet. */
     long queued(int sender, long now) {
         if (!limited() || sender >= packetsLeft.length || packetsLeft[sender] <= now) {
             return 0;

@@ -3,7 +3,7 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Address;
 import java.util.List;
 
-/** What the scenario does to the processes on machines; {@link Simulation} says what each is. */
+/** Applies the scenario's faults to processes. {@link Simulation} documents each. */
 final class ProcessFaults {
     private final Engine engine;
     private final Faults faults;

@@ -4,17 +4,17 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A machine that is slow: each input takes it so long, and the others wait for their turn. What a process does about an input
- * happens at the end of that time.
+ * Models a slow machine: each input takes a fixed time, and the others wait. An input takes effect at the end of that
+ * time.
  *
- * <p>It takes inputs in the order of an event loop, a few packets and then all timers that are due, and measures how late it
- * is as a driver does: by its timers, and by a beat every {@value #BEAT_NANOS} ns that tells when the loop last got to them.
+ * <p>Inputs are taken in the order of an event loop: a few packets, then all due timers. Like a driver, it measures its
+ * lag by its timers, and by a beat every {@value #BEAT_NANOS} ns that shows when the loop last got to them.
  */
 final class Processor {
-    /** A driver's loop looks so often how late it is. */
+    /** How often a driver's loop checks its lag. */
     private static final long BEAT_NANOS = 100_000_000;
 
-    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final Duration MAX_PER_INPUT = Duration.ofHours(1);
 
     private final Engine engine;
     private final SimNode node;
@@ -35,12 +35,13 @@ final class Processor {
      * @throws IllegalArgumentException if the time is negative or above an hour
      */
     static void check(Duration perInput) {
-        if (perInput.isNegative() || perInput.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("perInput " + perInput + " is out of range: must be 0 to " + LONGEST);
+        if (perInput.isNegative() || perInput.compareTo(MAX_PER_INPUT) > 0) {
+            throw new IllegalArgumentException(
+                    "perInput " + perInput + " is out of range: must be 0 to " + MAX_PER_INPUT);
         }
     }
 
-    /** Something waits: takes it if there is nothing at hand. */
+    /** Starts on a waiting input, unless one is in progress. */
     void wake() {
         if (turn == null) {
             packetsInRow = 0;
@@ -49,7 +50,7 @@ final class Processor {
         }
     }
 
-    /** Lets go of what is at hand; null if there is nothing. */
+    /** Abandons and returns the input in progress; null if there is none. */
     @Nullable Input drop() {
         Turn dropped = turn;
         turn = null;
@@ -58,7 +59,7 @@ final class Processor {
 
     private void begin() {
         long now = engine.now();
-        // Before it turns to its timers, and with them to the beat.
+        // Measure this before next() turns to the timers, and so to the beat.
         long overdue = now - lookedAtTimers - BEAT_NANOS;
         Input next = node.isPaused() ? null : next();
         while (next != null && next.stale()) {
@@ -89,7 +90,7 @@ final class Processor {
         return node.isBlocked() ? null : inbox.next(false);
     }
 
-    /** The end of what one input takes. */
+    /** The moment at which an input is finished. */
     private final class Turn extends Occurrence {
         private final Input input;
         private final long lag;

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The member table of a simulated node. What nodes believe of each other is nearly the same everywhere, so the beliefs
- * themselves are kept once for all nodes, in {@link Beliefs}, and a table holds numbers. It does exactly what the table of
- * production does.
+ * themselves are kept once for all nodes, in {@link Beliefs}, and a table holds numbers. It does exactly what the table
+ * of production does.
  *
- * <p>The numbers are stored as differences from those of a warm start: the first belief about each member, the node itself
- * in front, and the others in the order of their numbers. So an entry costs one bit until it changes or moves. A table in
- * which many have costs 12 bytes an entry, and 8 more where entries have times of their own.
+ * <p>The numbers are stored as differences from those of a warm start: the first belief about each member, the node
+ * itself in front, and the others in the order of their numbers. So an entry costs one bit until it changes or moves. A
+ * table with many changes costs 12 bytes an entry, and 8 more where entries have times of their own.
  */
 final class SharedTable extends ZonedMemberTable {
     private final Beliefs beliefs;
@@ -116,7 +116,7 @@ final class SharedTable extends ZonedMemberTable {
         }
     }
 
-    /** The table is used no more: the beliefs that only it held can be forgotten. */
+    /** Releases the table's beliefs, so that those which only it held are forgotten. */
     void close() {
         while (size() > 0) {
             remove(at(size() - 1).name());

@@ -72,7 +72,7 @@ public final class SimNode {
         return index;
     }
 
-    /** {@code n0}, {@code n1} and so on. */
+    /** Returns its name: {@code n0}, {@code n1} and so on. */
     public String name() {
         return name;
     }
@@ -82,28 +82,28 @@ public final class SimNode {
         return address;
     }
 
-    /** Whether its process runs, paused or not. */
+    /** Returns whether its process runs, paused or not. */
     public boolean isUp() {
         return process != null;
     }
 
-    /** Whether its process is paused. */
+    /** Returns whether its process is paused. */
     public boolean isPaused() {
         return paused;
     }
 
-    /** Whether the machine has no power: nothing answers there. */
+    /** Returns whether the machine has no power: nothing answers there. */
     public boolean isOff() {
         return off;
     }
 
-    /** Whether it left gracefully, and has not been restarted since. */
+    /** Returns whether it left gracefully, and has not been restarted since. */
     public boolean hasLeft() {
         return left;
     }
 
     /**
-     * The running state machine, for reading.
+     * Returns the running state machine, for reading.
      *
      * @throws IllegalStateException if no process runs
      */
@@ -121,28 +121,28 @@ public final class SimNode {
         return members().find(member);
     }
 
-    /** Packets handed to the network since the beginning, lost ones included. */
+    /** Returns packets handed to the network since the beginning, lost ones included. */
     public long packetsSent() {
         return packetsSent;
     }
 
-    /** UDP payload bytes of the packets sent, exactly as the wire format has them. */
+    /** Returns uDP payload bytes of the packets sent, exactly as the wire format has them. */
     public long bytesSent() {
         return bytesSent;
     }
 
-    /** Packets that reached its process. */
+    /** Returns packets that reached its process. */
     public long packetsReceived() {
         return packetsReceived;
     }
 
-    /** UDP payload bytes of the packets that reached its process. */
+    /** Returns uDP payload bytes of the packets that reached its process. */
     public long bytesReceived() {
         return bytesReceived;
     }
 
     /**
-     * Bytes of the requests and replies that it sent over streams, whether or not they got there; 0 unless
+     * Returns bytes of the requests and replies that it sent over streams, whether or not they got there; 0 unless
      * {@linkplain SimulationBuilder#countStreams counted}.
      */
     public long streamBytesSent() {
@@ -150,7 +150,7 @@ public final class SimNode {
     }
 
     /**
-     * Bytes of the requests and replies that its process took from streams; 0 unless
+     * Returns bytes of the requests and replies that its process took from streams; 0 unless
      * {@linkplain SimulationBuilder#countStreams counted}.
      */
     public long streamBytesReceived() {
@@ -162,7 +162,7 @@ public final class SimNode {
         return inbox.size();
     }
 
-    /** Whether each input takes its process a while: see {@link Simulation#slow}. */
+    /** Returns whether each input takes its process a while: see {@link Simulation#slow}. */
     public boolean isSlow() {
         return processor != null;
     }
@@ -177,7 +177,7 @@ public final class SimNode {
         return name + " at " + address;
     }
 
-    /** Whom it believes to be how, in a few words. */
+    /** Summarizes its view of the members. */
     String view() {
         MemberTable table = members();
         StringBuilder text = new StringBuilder().append(table.live()).append(" live");
@@ -192,7 +192,7 @@ public final class SimNode {
         return text.toString();
     }
 
-    /** What its processes keep of the shared state, if they do. */
+    /** Returns its store of shared state, if it has one. */
     Optional<Disk> disk() {
         return disk;
     }
@@ -213,7 +213,7 @@ public final class SimNode {
         return leaving;
     }
 
-    /** This machine's monotonic clock at a virtual time: every machine counts from another origin. */
+    /** Returns this machine's monotonic clock at a virtual time. Each machine has its own origin. */
     long localTime(long now) {
         return clock.local(now);
     }
@@ -222,7 +222,6 @@ public final class SimNode {
         return clock;
     }
 
-    /** What has reached it and waits. */
     Inbox inbox() {
         return inbox;
     }
@@ -235,7 +234,7 @@ public final class SimNode {
         processor = next;
     }
 
-    /** The process goes on: what waited meanwhile. */
+    /** Ends the pause, and returns the inputs that have waited. */
     Deque<Input> unpause() {
         paused = false;
         return inbox.takeAll();
@@ -269,7 +268,7 @@ public final class SimNode {
         ended.closeStreams();
     }
 
-    /** The machine loses its power: nobody is left to close anything. */
+    /** Cuts the power, so that no stream is closed. */
     void powerOff() {
         stop();
         off = true;
@@ -298,12 +297,12 @@ public final class SimNode {
         paused = true;
     }
 
-    /** Since when the process stands still, if it does. */
+    /** Returns when the process was paused, if it is. */
     long pausedAt() {
         return pausedAt;
     }
 
-    /** Whether nothing gets in or out, while its timers run. */
+    /** Returns whether its network is blocked in both directions, while its timers run. */
     public boolean isBlocked() {
         return blocked;
     }
@@ -321,12 +320,12 @@ public final class SimNode {
         return unsent.add(sending);
     }
 
-    /** How long the oldest unsent packet has waited; 0 if there is none. */
+    /** Returns how long the oldest unsent packet has waited; 0 if there is none. */
     long unsentFor(long now) {
         return !blocked || unsent.isEmpty() ? 0 : now - unsentSince;
     }
 
-    /** What waited to be sent, in order; the process can send and receive again. */
+    /** Ends the block, and returns the unsent packets in order. */
     Deque<Runnable> unblock() {
         blocked = false;
         Deque<Runnable> held = new ArrayDeque<>(unsent);

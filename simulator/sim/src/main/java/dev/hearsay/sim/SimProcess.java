@@ -19,7 +19,7 @@ final class SimProcess implements Outbox {
     private final Node core;
     // Streams that peers opened and this process has not answered. Looked up by number only.
     private final Map<Long, Consumer<StreamMessage>> accepted = new HashMap<>();
-    // Streams that stay open, of both sides, in their order: a process that ends closes one after the other.
+    // Held streams of both directions, in the order in which an ending process closes them.
     private final Map<Long, Stream> held = new LinkedHashMap<>();
     private long lastStream = Node.ACCEPTED_STREAMS;
 
@@ -47,28 +47,28 @@ final class SimProcess implements Outbox {
         return lastStream;
     }
 
-    /** From now on that stream is closed when the process ends. */
+    /** Registers a held stream, which is closed when the process ends. */
     void hold(long number, Stream stream) {
         held.put(number, stream);
     }
 
-    /** A held stream has ended. */
+    /** Forgets a held stream that has ended. */
     void release(long number) {
         held.remove(number);
     }
 
-    /** The streams that stay open, of both sides, by the number they have here. */
+    /** Returns the streams that stay open, of both sides, by the number they have here. */
     Map<Long, Stream> held() {
         return held;
     }
 
-    /** The process is gone: its machine closes its streams. */
+    /** Closes the held streams, as the machine does when a process ends. */
     void closeStreams() {
         held.forEach((number, stream) -> stream.close(opened(number)));
         held.clear();
     }
 
-    /** The peer no longer waits. */
+    /** Forgets a stream whose opener no longer waits. */
     void abandon(long number) {
         accepted.remove(number);
     }
@@ -109,7 +109,7 @@ final class SimProcess implements Outbox {
         }
     }
 
-    /** Whether this process is the one that opened the stream with that number. */
+    /** Returns whether this process is the one that opened the stream with that number. */
     static boolean opened(long number) {
         return number < Node.ACCEPTED_STREAMS;
     }

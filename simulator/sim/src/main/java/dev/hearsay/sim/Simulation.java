@@ -18,14 +18,15 @@ import java.util.function.Supplier;
  * A cluster in virtual time. Faults and commands take effect at the current moment; time passes only in {@link #run},
  * {@link #runUntil} and the {@code await} methods.
  *
- * <p>Everything follows from the settings, the seed and the order of calls: the same give the same {@link #traceHash()}, on
- * every JVM. Not thread-safe; simulations do not share anything, so several may run side by side.
+ * <p>Everything follows from the settings, the seed and the order of calls. The same inputs give the same
+ * {@link #traceHash()}, on every JVM. Not thread-safe; simulations do not share anything, so several may run side by
+ * side.
  */
 public final class Simulation {
     /** The interval at which an awaited condition is checked, in virtual nanoseconds. */
     public static final long LOOK_NANOS = 10_000_000;
 
-    /** How many nodes a complaint describes. */
+    /** How many nodes a failure message describes. */
     private static final int SHOWN_NODES = 5;
 
     private final Engine engine;
@@ -69,37 +70,40 @@ public final class Simulation {
 
     /** Observes a run. A listener may read the simulation but must not change it. */
     public interface Listener {
-        /** A node told its application something. */
+        /** Called when a node emits an event. */
         default void onEvent(SimNode node, Event event) {}
 
-        /** A node has taken an input or a command. */
+        /** Called after a node has taken an input or a command. */
         default void onActed(SimNode node) {}
 
-        /** A node has sent a packet, whatever becomes of it. */
+        /** Called when a node sends a packet, whether or not it arrives. */
         default void onSent(SimNode from, Address to, Message message) {}
 
-        /** What becomes of a packet: it will reach the machine after that many nanoseconds, or, if that is below 0, it will not. */
+        /**
+         * Called with a packet's fate: it reaches the machine after that many nanoseconds, or never if that is
+         * negative.
+         */
         default void onCarried(SimNode from, SimNode to, Message message, long nanos) {}
     }
 
     // ---- nodes
 
-    /** All machines, in the order of their index. */
+    /** Returns all machines, in the order of their index. */
     public List<SimNode> nodes() {
         return Collections.unmodifiableList(engine.nodes());
     }
 
-    /** The machines from one index up to, not including, another. */
+    /** Returns the machines from one index up to, not including, another. */
     public List<SimNode> nodes(int from, int to) {
         return nodes().subList(from, to);
     }
 
-    /** The machine with that index, from 0. */
+    /** Returns the machine with that index, from 0. */
     public SimNode node(int index) {
         return engine.nodes().get(index);
     }
 
-    /** Every node but the first joins through the first, all at this moment. */
+    /** Makes every other node join through the first, all at this moment. */
     public Simulation joinAll() {
         for (int i = 1; i < engine.nodes().size(); i++) {
             join(i, 0);
@@ -107,7 +111,7 @@ public final class Simulation {
         return this;
     }
 
-    /** The node joins through another. */
+    /** Makes the node join through another. */
     public Simulation join(int node, int seed) {
         Address at = node(seed).address();
         engine.command(node(node), "join " + at, (core, now, out) -> core.join(++joins, at, false, now, out));
@@ -176,7 +180,7 @@ public final class Simulation {
     }
 
     /**
-     * Nothing gets into the process or out of it, while its timers run on time (the anomaly of Lifeguard's experiments). Its
+     * Blocks all traffic of the process, while its timers run on time (the anomaly of Lifeguard's experiments). Its
      * driver sees that packets do not leave, and reports it.
      */
     public Simulation block(int node) {
@@ -277,7 +281,7 @@ public final class Simulation {
         return this;
     }
 
-    /** The network where zones have none of their own. */
+    /** Returns the default network, for zones without their own. */
     public Network network() {
         return engine.links().network();
     }
@@ -295,7 +299,7 @@ public final class Simulation {
     }
 
     /**
-     * The network from one zone to another.
+     * Returns the network from one zone to another.
      *
      * @throws IllegalArgumentException if there is no zone of that number
      */
@@ -305,12 +309,15 @@ public final class Simulation {
         return engine.links().network(from, to);
     }
 
-    /** Which zone each machine is in. */
+    /** Returns the machines' zones. */
     public Zones zones() {
         return settings.zones;
     }
 
-    /** Bytes of packets that wait in the machine's uplink, those being sent included; 0 where bandwidth has no limit. */
+    /**
+     * Returns bytes of packets that wait in the machine's uplink, those being sent included; 0 where bandwidth has no
+     * limit.
+     */
     public long uplinkQueue(int node) {
         return engine.links().queued(node, engine.now());
     }
@@ -325,7 +332,7 @@ public final class Simulation {
 
     // ---- time
 
-    /** Virtual time since the start. */
+    /** Returns virtual time since the start. */
     public Duration now() {
         return Duration.ofNanos(engine.now());
     }
@@ -390,7 +397,7 @@ public final class Simulation {
 
     // ---- what happened
 
-    /** A hash of every input so far, with its time, source and content: equal hashes, equal runs. */
+    /** Returns a hash of every input so far, with its time, source and content. Equal hashes mean equal runs. */
     public long traceHash() {
         return engine.trace().hash();
     }
@@ -418,8 +425,8 @@ public final class Simulation {
     }
 
     /**
-     * How often a node declared a member dead that was up and reachable. Above 0 only while packets are lost: otherwise, or
-     * if it is not taken back soon, it violates the {@link Invariants}. 0 if they are not checked.
+     * Returns how often a node declared a member dead that was up and reachable; 0 without {@link Invariants}. They
+     * allow such verdicts only in a few cases, such as packet loss, and only if they are taken back soon.
      */
     public int falseVerdicts() {
         Invariants checked = engine.invariants();

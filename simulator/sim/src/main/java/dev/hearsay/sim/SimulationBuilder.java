@@ -85,9 +85,9 @@ public final class SimulationBuilder {
     }
 
     /**
-     * How each node behaves, asked at each start, where they differ. They must agree in
-     * {@link Config#streamTimeoutNanos()}, {@link Config#packetBytes()} and {@link Config#maxMembers()} with
-     * {@link #config}, which the network and the {@link Invariants} go by.
+     * Supplies each node's configuration at each start, for nodes that differ. They must agree with {@link #config} in
+     * {@link Config#streamTimeoutNanos()}, {@link Config#packetBytes()} and {@link Config#maxMembers()}, because the
+     * network and the {@link Invariants} use that.
      */
     public SimulationBuilder configs(Function<SimNode, Config> value) {
         configs = value;
@@ -103,7 +103,7 @@ public final class SimulationBuilder {
     /**
      * Assigns machines to zones, which may override {@link #network}. By default all are in zone 0.
      *
-     * @throws IllegalArgumentException if they are not zones of as many members as there are machines
+     * @throws IllegalArgumentException if the zones do not have exactly one member for each machine
      */
     public SimulationBuilder zones(Zones value) {
         if (value.members() != nodes) {
@@ -174,7 +174,10 @@ public final class SimulationBuilder {
         return this;
     }
 
-    /** What the wall clock of that machine shows, in milliseconds since 1970. Virtual time begins in November 2023. */
+    /**
+     * Returns what the wall clock of that machine shows, in milliseconds since 1970. Virtual time begins in November
+     * 2023.
+     */
     long wallMillis(SimNode node, long now) {
         return WALL_START_MILLIS
                 + node.clock().elapsed(now) / 1_000_000
@@ -209,15 +212,15 @@ public final class SimulationBuilder {
     }
 
     /**
-     * Processes that start take their incarnation from the clock alone, as in production: they may be behind what the last process
-     * had. By default they are ahead of it.
+     * Makes a restarted process take its incarnation from the clock alone, as in production, so it may be behind its
+     * predecessor's. By default it is ahead.
      */
     public SimulationBuilder forgetful() {
         forgetful = true;
         return this;
     }
 
-    /** Runs without {@link Invariants}: for measuring. The trace is the same. */
+    /** Runs without {@link Invariants}, for measurements. The trace is the same. */
     public SimulationBuilder unchecked() {
         checked = false;
         return this;
@@ -235,7 +238,7 @@ public final class SimulationBuilder {
     /**
      * Starts all nodes at virtual time 0.
      *
-     * @throws IllegalArgumentException if a network corrupts packets, and nothing was said about {@link #damage}
+     * @throws IllegalArgumentException if a network corrupts packets, and no {@link #damage} is set
      */
     public Simulation start() {
         Simulation simulation = new Simulation(this);
@@ -244,8 +247,8 @@ public final class SimulationBuilder {
     }
 
     /**
-     * The state machine of a process that starts on that machine now. Its first incarnation is the time in seconds, as in
-     * production, or the next after the last process's if that is later; the first one of all is 1.
+     * Creates the node for a process that starts on that machine. Its incarnation is the time in seconds, as in
+     * production, or the next after its predecessor's if that is later. The very first one is 1.
      */
     Node makeNode(SimNode node, Config own, MemberTable table, Engine engine) {
         long clock = 1 + node.clock().elapsed(engine.now()) / 1_000_000_000L;

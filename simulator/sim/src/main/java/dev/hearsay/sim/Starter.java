@@ -28,7 +28,7 @@ final class Starter {
             settings.timeline.attach(engine, settings);
         }
         for (int i = 0; i < settings.nodes; i++) {
-            // Any origin will do for a monotonic clock: different ones show whether somebody compares them.
+            // A monotonic clock may have any origin. Different ones expose code that compares two machines' clocks.
             long origin = Prng.mix(settings.seed ^ Prng.mix(i + 1L)) >>> 24;
             engine.add(new SimNode(i, engine.nextAddress(), origin, settings.durable.test(i)));
         }
@@ -58,7 +58,10 @@ final class Starter {
         }
     }
 
-    /** Whether entering these members only fills shared tables: no timeline sees the joins, and no restart is awaited. */
+    /**
+     * Returns whether entering these members only fills shared tables: no timeline sees the joins, and no restart is
+     * awaited.
+     */
     private boolean onlyTablesLearn(List<Claim> everybody) {
         return settings.tables == null
                 && settings.timeline == null
@@ -78,7 +81,7 @@ final class Starter {
         });
     }
 
-    /** False if it is certain that no table has an entry that passes the test. */
+    /** Returns false if it is certain that no table has an entry that passes the test. */
     boolean mayBelieve(Predicate<Member> test) {
         return tables[0] == null || beliefs.anyMatch(test);
     }

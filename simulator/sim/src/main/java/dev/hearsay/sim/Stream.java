@@ -6,20 +6,22 @@ import dev.hearsay.core.StreamMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One stream: a connection, a request, at most one reply. The handshake takes one round trip, request and reply another.
+ * One stream: a connection, a request, at most one reply. The handshake takes one round trip, request and reply
+ * another.
  *
- * <p>The opener is answered exactly once. A machine without a process refuses the connection; when it is cut off, or when
- * the process there stands still, the stream times out after {@link dev.hearsay.core.Config#streamTimeoutNanos()}. A
- * request to a process that stands still waits with the packets and is answered if it goes on in time.
+ * <p>The opener is answered exactly once. A machine without a process refuses the connection; when it is cut off, or
+ * when the process there is paused, the stream times out after {@link dev.hearsay.core.Config#streamTimeoutNanos()}. A
+ * request to a paused process waits with the packets, and is answered if the process resumes in time.
  *
- * <p>Only silence ends a transfer of shared state: while its request or reply is crossing a slow link, the timeout waits.
+ * <p>Only silence ends a transfer of shared state: while its request or reply is crossing a slow link, the timeout
+ * waits.
  *
- * <p>A stream whose request {@linkplain StreamMessage#holds holds} it stays open once there is a connection. When one side
- * closes it, or its process ends, the other hears of it one way later, unless they are cut off from each other: then it
- * stays open there, as nobody sends anything.
+ * <p>A stream whose request {@linkplain StreamMessage#holds holds} it stays open once there is a connection. When one
+ * side closes it, or its process ends, the other hears of it one way later, unless they are cut off from each other:
+ * then it stays open there, as nobody sends anything.
  */
 final class Stream {
-    /** Among the ordinals of failures. */
+    /** Stands for a broken stream among the ordinals of failures. */
     private static final long BROKEN = -2;
 
     private static final int CONNECT = 1;
@@ -39,17 +41,17 @@ final class Stream {
     private final long fate;
     private @Nullable SimProcess acceptor;
     private long number;
-    /** The opener waits for nothing any more. */
+    /** Whether the opener has stopped waiting. */
     private boolean answered;
-    /** The opener has a connection. */
+    /** Whether the opener has a connection. */
     private boolean connected;
     /** When the last byte of a transfer that is under way arrives; 0 if there has been none. */
     private long flowsUntil;
 
-    /** A transfer has outlasted the timeout. */
+    /** Whether a transfer has outlasted the timeout. */
     private boolean prolonged;
 
-    /** The acceptor keeps it open. */
+    /** Whether the acceptor holds it open. */
     private boolean held;
 
     /**
@@ -72,26 +74,26 @@ final class Stream {
                 engine.links().fate(from.index(), target == null ? -1 : target.index(), kind, from.nextOfKind(kind));
     }
 
-    /** Whoever opened it. */
+    /** Returns the machine that opened it. */
     SimNode opener() {
         return opener.node();
     }
 
-    /** The opener waits until then for an answer. */
+    /** Schedules the opener's timeout. */
     void limit() {
         SimNode from = opener.node();
         long limit = engine.after(from, engine.config().streamTimeoutNanos());
         engine.add(new Answer(limit, from.index(), from.nextSequence(), null, StreamFailure.TIMEOUT));
     }
 
-    /** Reaches for the other machine. */
+    /** Begins the handshake. */
     void connect() {
         if (target != null) {
             step(CONNECT, opener.node(), target);
         }
     }
 
-    /** The acceptor answers; nothing happens if the opener no longer waits. */
+    /** Sends the acceptor's reply, unless the opener no longer waits. */
     void reply(StreamMessage reply) {
         SimProcess from = acceptor;
         if (from != null && held) {
@@ -103,7 +105,7 @@ final class Stream {
         }
     }
 
-    /** One side has closed it: it hears no more, the other side does. Whoever is gone has nobody to hear it. */
+    /** Closes one side. That side hears no more, and the other is told if it is still there. */
     void close(boolean byOpener) {
         SimProcess other = acceptor;
         if (byOpener) {
@@ -115,7 +117,7 @@ final class Stream {
         }
     }
 
-    /** Something on the way breaks it: both sides hear of it. */
+    /** Breaks it in the network, so that both sides are told. */
     void cutOnTheWay() {
         SimProcess other = acceptor;
         breakFor(other);
@@ -141,7 +143,7 @@ final class Stream {
         }
     }
 
-    /** Neither reply nor failure: the request was taken, and expects none. */
+    /** Sends the outcome to the opener. Without a reply or a failure, the request was taken and expects no reply. */
     private void answer(SimNode from, @Nullable StreamMessage reply, @Nullable StreamFailure failure) {
         long latency = reply == null ? latency(REPLY, from, opener.node()) : carried(REPLY, from, opener.node(), reply);
         if (latency >= 0) {
@@ -149,7 +151,7 @@ final class Stream {
         }
     }
 
-    /** How long a leg takes that carries data: what the sender's uplink needs for it comes first. */
+    /** Returns how long a leg with data takes, including the time in the sender's uplink. */
     private long carried(int leg, SimNode from, SimNode to, StreamMessage data) {
         Path path = engine.links().path(from.index(), to.index());
         long latency = latency(leg, from, to);
@@ -166,12 +168,12 @@ final class Stream {
         return uplink < 0 ? -1 : uplink + latency;
     }
 
-    /** Whether a transfer has moved within the timeout, and can go on. */
+    /** Returns whether a transfer has moved within the timeout, and can go on. */
     private boolean flows() {
         return flowsUntil > 0 && flowsUntil > engine.now() - engine.config().streamTimeoutNanos() && intact();
     }
 
-    /** Whether both processes are there, and nothing is cut between them. */
+    /** Returns whether both processes are there, and nothing is cut between them. */
     private boolean intact() {
         SimProcess other = acceptor;
         return other != null
@@ -189,7 +191,7 @@ final class Stream {
                 : engine.links().streamLatency(from.index(), to.index(), fate, leg);
     }
 
-    /** A leg of the handshake: machines do this by themselves, even while the process stands still. */
+    /** A leg of the handshake: machines do this by themselves, even while the process is paused. */
     private final class Leg extends Occurrence {
         private final int leg;
         private final SimNode source;

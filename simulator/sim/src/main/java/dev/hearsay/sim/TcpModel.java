@@ -4,8 +4,9 @@ import dev.hearsay.core.Address;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What TCP makes of the simulated network, for connections that stay open. A lost segment is sent again: after a round trip if three segments
- * follow it (fast retransmit), and otherwise after a timeout that doubles. There is no congestion control. Internal.
+ * Models TCP on the simulated network, for connections that stay open. A lost segment is sent again: after a round trip
+ * if three segments follow it (fast retransmit), and otherwise after a timeout that doubles. There is no congestion
+ * control. Internal.
  */
 public final class TcpModel {
     /** Linux's shortest retransmission timeout. */

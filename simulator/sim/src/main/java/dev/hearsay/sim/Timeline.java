@@ -17,14 +17,14 @@ public final class Timeline {
     /** The most actions at one instant. More are treated as an endless loop. */
     public static final int MAX_AT_ONCE = 1_000_000;
 
-    /** Before whatever nodes do at the same moment. */
+    /** A source index that sorts applications before the nodes at the same moment. */
     private static final int FROM_APPLICATIONS = -1;
 
     private static final int NO_MACHINE = -1;
 
     private final Simulation.Listener listener;
     private final Function<SimNode, Command> preparation;
-    // What waits until a process goes on, by the machine's index.
+    // The actions that wait for a paused process, by the machine's index.
     private final Map<Integer, Deque<Runnable>> waiting = new TreeMap<>();
     private @Nullable Engine engine;
     private @Nullable SimulationBuilder settings;
@@ -75,18 +75,21 @@ public final class Timeline {
         return engine;
     }
 
-    /** Virtual nanoseconds since the start. */
+    /** Returns virtual nanoseconds since the start. */
     public long now() {
         return engine().now();
     }
 
-    /** What the wall clock of that machine shows, in milliseconds since 1970. */
+    /** Returns what the wall clock of that machine shows, in milliseconds since 1970. */
     public long wallMillis(SimNode node) {
         SimulationBuilder known = settings;
         return known == null ? 0 : known.wallMillis(node, now());
     }
 
-    /** What that machine's own clock has counted since the start, in nanoseconds: virtual time, unless it drifts. */
+    /**
+     * Returns what that machine's own clock has counted since the start, in nanoseconds: virtual time, unless it
+     * drifts.
+     */
     public long elapsed(SimNode node) {
         return node.clock().elapsed(now());
     }
@@ -105,7 +108,7 @@ public final class Timeline {
                 && !links.stopsStream(other.index(), one.index(), true);
     }
 
-    /** How many processes that machine has had. */
+    /** Returns how many processes that machine has had. */
     public int starts(SimNode node) {
         return node.starts;
     }
@@ -128,7 +131,7 @@ public final class Timeline {
         });
     }
 
-    /** The process that stood still has gone on. */
+    /** Schedules the actions that have waited for a paused process. */
     private void release(SimNode node) {
         Deque<Runnable> held = node.isPaused() ? null : waiting.remove(node.index());
         if (held != null) {

@@ -16,7 +16,7 @@ final class TimerDue extends OwnInput {
         this.digest = seen.hash();
     }
 
-    /** The same timer at another virtual time: its machine's clock has got another speed. */
+    /** Returns the same timer at another virtual time, after its machine's clock has changed speed. */
     TimerDue at(long moved) {
         return new TimerDue(moved, process, sequence, timer);
     }

@@ -8,13 +8,14 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is going to happen, in order: a hierarchical timing wheel (Varghese and Lauck, SOSP 1987) over virtual
+ * The queue of future occurrences: a hierarchical timing wheel (Varghese and Lauck, SOSP 1987) over virtual
  * nanoseconds.
  *
- * <p>Time is cut into ticks of 2^{@value #TICK_BITS} ns. An occurrence lies in the level of the highest digit (base 256)
- * in which its tick differs from the current one, so that it moves at most once per level on its way down and no level
- * ever wraps. Adding costs O(1), whatever the number of occurrences; only those of one tick are sorted. Anything that is
- * added for the current tick goes through a small heap, so that the exact order of {@link Occurrence} holds throughout.
+ * <p>Time is cut into ticks of 2^{@value #TICK_BITS} ns. An occurrence lies in the level of the highest digit (base
+ * 256) in which its tick differs from the current one, so that it moves at most once per level on its way down and no
+ * level ever wraps. Adding costs O(1), whatever the number of occurrences; only those of one tick are sorted. Anything
+ * that is added for the current tick goes through a small heap, so that the exact order of {@link Occurrence} holds
+ * throughout.
  */
 final class TimingWheel {
     static final int TICK_BITS = 16;
@@ -34,7 +35,7 @@ final class TimingWheel {
     private final long[][] occupied = new long[LEVELS][WORDS];
     private final PriorityQueue<Occurrence> late = new PriorityQueue<>();
 
-    /** Of the occurrences that are being distributed. */
+    /** The ticks of the occurrences that are being distributed. */
     private final long[] ticks = new long[128];
 
     // The occurrences of the current tick, sorted; those before `batchNext` have been taken.
@@ -50,7 +51,7 @@ final class TimingWheel {
         }
     }
 
-    /** How many occurrences are waiting. */
+    /** Returns how many occurrences are waiting. */
     long size() {
         return size;
     }
@@ -87,10 +88,10 @@ final class TimingWheel {
         return first;
     }
 
-    /** Takes all that fit out, in no particular order. Goes through everything that waits. */
+    /** Removes and returns all matching occurrences, in no particular order. It scans the whole wheel. */
     List<Occurrence> take(Predicate<Occurrence> which) {
         List<Occurrence> taken = new ArrayList<>();
-        // A slot that becomes empty is found to be so when its time comes.
+        // A slot that becomes empty is noticed when its time comes.
         for (List<Occurrence> slot : slots) {
             slot.removeIf(each -> which.test(each) && taken.add(each));
         }

@@ -12,9 +12,10 @@ package dev.hearsay.sim;
  * @param packetsOverflowed packets that the socket of a paused, blocked or slow process could not hold
  * @param packetsQueueDropped packets for which the sender's uplink had no room
  * @param packetsCorrupted packets of which bits were flipped on the way
- * @param packetsRefused how many of these the receiver could not read; it took the others for what they said
+ * @param packetsRefused corrupted packets that the receiver could not decode; it accepted the others
  * @param streamMessages requests and replies sent over streams
- * @param streamBytes bytes of these, as the wire format has them; 0 unless {@linkplain SimulationBuilder#countStreams counted}
+ * @param streamBytes bytes of these, as the wire format has them; 0 unless {@linkplain SimulationBuilder#countStreams
+ *     counted}
  */
 public record Totals(
         long inputs,

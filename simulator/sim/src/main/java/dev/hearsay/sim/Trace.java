@@ -5,7 +5,7 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has happened so far: a hash over every input, the last inputs in memory, and lines for people on request.
+ * Records a run: a hash over every input, the last inputs in memory, and lines for people on request.
  *
  * <p>The hash covers time, destination, kind, source, sequence and content of every input in order. The core is a
  * function of its inputs, so two runs with equal hashes did the same.
@@ -35,7 +35,7 @@ final class Trace {
         sink = lines;
     }
 
-    /** An input is about to be delivered. */
+    /** Records an input that is about to be delivered. */
     void input(long now, Input input) {
         add(now);
         add((long) input.to << 32 | input.from);
@@ -44,7 +44,7 @@ final class Trace {
         remember(now, input.to, input);
     }
 
-    /** The scenario acts on a node, or on no node in particular (-1). */
+    /** Records a command of the scenario for a node, or for none (-1). */
     void command(long now, int node, String text) {
         add(now);
         add((long) node << 32 | Digest.COMMAND);
@@ -52,12 +52,12 @@ final class Trace {
         remember(now, node, text);
     }
 
-    /** A node told its application something. It follows from the inputs, so the hash can do without. */
+    /** Records a node's event. It follows from the inputs, so it stays out of the hash. */
     void emitted(long now, int node, Object event) {
         remember(now, node, event);
     }
 
-    /** The last things that happened, oldest first, one per line. */
+    /** Returns the last things that happened, oldest first, one per line. */
     String recent() {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < REMEMBERED; i++) {
@@ -70,7 +70,7 @@ final class Trace {
         return text.toString();
     }
 
-    /** Seconds with nine decimals. */
+    /** Formats a time as seconds with nine decimals. */
     static String seconds(long nanos) {
         String fraction = Long.toString(nanos % 1_000_000_000L + 1_000_000_000L).substring(1);
         return nanos / 1_000_000_000L + "." + fraction;

@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes messages with the production codec, without encryption or label. It can also flip bits in
  * packets.
  *
- * <p>As a {@link Codec} it does so with every message, and throws {@link IllegalStateException} if a packet has not got the
- * size that {@link MemberlistSizes} promised, or cannot be read. As {@link Damage} it encodes only what is to be damaged. One
- * for each simulation. It needs what a browser has not got, so nothing else here refers to it.
+ * <p>As a {@link Codec} it does so with every message, and throws {@link IllegalStateException} if a packet does not
+ * have the size that {@link MemberlistSizes} promised, or cannot be read. As {@link Damage} it encodes only what is to
+ * be damaged. Use one for each simulation. It needs classes that a browser lacks, so nothing else here refers to it.
  */
 public final class WireCodec implements Codec, Damage {
     /** Most bits of a packet that are flipped. */
-    static final int MOST_FLIPPED = 3;
+    static final int MAX_FLIPPED = 3;
 
     private static final long NEXT_BIT = 0x9E3779B97F4A7C15L;
 
@@ -62,7 +62,7 @@ public final class WireCodec implements Codec, Damage {
     }
 
     /**
-     * Flips one to {@value #MOST_FLIPPED} bits and decodes the result. Packets with news fail their checksum. A bare
+     * Flips one to {@value #MAX_FLIPPED} bits and decodes the result. Packets with news fail their checksum. A bare
      * ping, indirect ping, ack or nack may decode as another message.
      */
     @Override
@@ -78,7 +78,7 @@ public final class WireCodec implements Codec, Damage {
 
     /** Flips one to three different bits. */
     static void flip(byte[] bytes, long bits) {
-        int count = 1 + (int) Long.remainderUnsigned(bits, MOST_FLIPPED);
+        int count = 1 + (int) Long.remainderUnsigned(bits, MAX_FLIPPED);
         int[] flipped = new int[count];
         long random = bits;
         for (int i = 0; i < count; i++) {

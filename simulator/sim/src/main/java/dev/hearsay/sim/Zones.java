@@ -9,8 +9,8 @@ import java.util.Map;
  * Assigns each member to a zone, such as a rack or a region. Networks within and between zones may differ from the
  * simulation's default. Immutable.
  *
- * <p>Zones have numbers from 0. What the network from one zone to another is while the simulation runs:
- * {@link Simulation#network(int, int)}.
+ * <p>Zones have numbers from 0. {@link Simulation#network(int, int)} returns the network between two zones of a running
+ * simulation.
  */
 public final class Zones {
     /** The most zones. The table of networks grows with the square of their number. */
@@ -39,7 +39,7 @@ public final class Zones {
      */
     public static Zones of(int... zoneOf) {
         if (zoneOf.length == 0) {
-            throw new IllegalArgumentException("zones of no members: must be the zone of each member");
+            throw new IllegalArgumentException("zones have no members: give the zone of each member");
         }
         int highest = 0;
         for (int zone : zoneOf) {
@@ -75,7 +75,7 @@ public final class Zones {
         return new Zones(sizes.length, zoneOf, new LinkedHashMap<>());
     }
 
-    /** The same zones with that network inside each of them. */
+    /** Returns a copy with this network inside each zone. */
     public Zones inside(Network network) {
         Zones next = this;
         for (int zone = 0; zone < count; zone++) {
@@ -84,7 +84,7 @@ public final class Zones {
         return next;
     }
 
-    /** The same zones with that network from any of them to any other. */
+    /** Returns a copy with this network between any two different zones. */
     public Zones across(Network network) {
         Map<Between, Network> all = new LinkedHashMap<>(networks);
         for (int from = 0; from < count; from++) {
@@ -106,7 +106,7 @@ public final class Zones {
     }
 
     /**
-     * The same zones with that network from one of them to another.
+     * Returns a copy with this network from one zone to another.
      *
      * @throws IllegalArgumentException if there is no zone of that number
      */
@@ -118,7 +118,7 @@ public final class Zones {
         return new Zones(count, zoneOf, all);
     }
 
-    /** How many zones there are. */
+    /** Returns how many zones there are. */
     public int count() {
         return count;
     }
@@ -128,12 +128,12 @@ public final class Zones {
         return zoneOf.length;
     }
 
-    /** The zone of the member with that index. */
+    /** Returns the zone of the member with that index. */
     public int of(int node) {
         return zoneOf.length == 0 ? 0 : zoneOf[node];
     }
 
-    /** The network from one zone to another as the simulation begins: {@code otherwise} if nothing was said. */
+    /** Returns the initial network from one zone to another, or {@code otherwise} if none was set. */
     Network network(int from, int to, Network otherwise) {
         Network own = networks.get(new Between(from, to));
         return own == null ? otherwise : own;
@@ -141,7 +141,7 @@ public final class Zones {
 
     void check(String field, int zone) {
         if (zone < 0 || zone >= count) {
-            throw new IllegalArgumentException(field + " " + zone + " is no zone: must be 0 to " + (count - 1));
+            throw new IllegalArgumentException(field + " " + zone + " is not a zone: must be 0 to " + (count - 1));
         }
     }
 }

@@ -26,7 +26,7 @@ class CorruptionTest {
 
     @Test
     void one_to_three_bits_are_flipped_each_number_as_often() {
-        int[] counts = new int[WireCodec.MOST_FLIPPED + 1];
+        int[] counts = new int[WireCodec.MAX_FLIPPED + 1];
         for (int i = 0; i < 3_000; i++) {
             byte[] bytes = new byte[20];
             WireCodec.flip(bytes, Prng.mix(i));
@@ -37,7 +37,7 @@ class CorruptionTest {
             counts[flipped]++;
         }
         assertEquals(0, counts[0]);
-        for (int flipped = 1; flipped <= WireCodec.MOST_FLIPPED; flipped++) {
+        for (int flipped = 1; flipped <= WireCodec.MAX_FLIPPED; flipped++) {
             assertEquals(1_000, counts[flipped], 100);
         }
     }
@@ -131,9 +131,8 @@ class CorruptionTest {
     @Test
     void corruption_needs_to_know_what_it_does_to_a_packet() {
         Network network = Network.lan().withCorruption(SHARE);
-        String rule =
-                "corruption 0.2 needs to know what flipped bits do to a packet: say SimulationBuilder.damage, as a new"
-                        + " WireCodec()";
+        String rule = "corruption 0.2 needs a model of flipped bits: set SimulationBuilder.damage, for example to a new"
+                + " WireCodec()";
         SimulationBuilder settings = Simulation.of(2).network(network);
         assertEquals(
                 rule,

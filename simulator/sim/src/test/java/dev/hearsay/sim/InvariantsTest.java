@@ -89,7 +89,7 @@ class InvariantsTest {
         believe("n1", incarnation, MemberState.ALIVE);
         assertDoesNotThrow(() -> believe("n1", incarnation, MemberState.DEAD));
         InvariantViolation violation = assertThrows(InvariantViolation.class, () -> sim.run(Duration.ofMinutes(2)));
-        assertTrue(violation.getMessage().contains("has not taken back"), violation.getMessage());
+        assertTrue(violation.getMessage().contains("has kept a false verdict"), violation.getMessage());
     }
 
     @Test

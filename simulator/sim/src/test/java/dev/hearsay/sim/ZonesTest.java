@@ -93,13 +93,13 @@ class ZonesTest {
     void zones_that_cannot_be_are_refused_by_name_value_and_rule() {
         Simulation sim = Simulation.of(2).zones(Zones.of(0, 1)).start();
         refused("zone -1 is out of range: must be 0 to 255", () -> Zones.of(0, -1));
-        refused("zones of no members: must be the zone of each member", Zones::of);
+        refused("zones have no members: give the zone of each member", Zones::of);
         refused("zones 0 is out of range: must be 1 to 256", Zones::sizes);
         refused(
                 "size 0 of a zone is out of range: must be 1 or more, and 8000000 at most in all",
                 () -> Zones.sizes(0));
-        refused("to 2 is no zone: must be 0 to 1", () -> Zones.of(0, 1).oneWay(0, 2, FAR));
-        refused("zone 2 is no zone: must be 0 to 1", () -> sim.network(2, 0, FAR));
+        refused("to 2 is not a zone: must be 0 to 1", () -> Zones.of(0, 1).oneWay(0, 2, FAR));
+        refused("zone 2 is not a zone: must be 0 to 1", () -> sim.network(2, 0, FAR));
         refused(
                 "zones are of 2 members: must be as many as there are nodes, 3",
                 () -> Simulation.of(3).zones(Zones.of(0, 1)));

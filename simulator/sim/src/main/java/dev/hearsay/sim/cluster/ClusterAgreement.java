@@ -8,11 +8,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Whether all applications see the cluster as it is. */
+/** Checks whether all applications see the cluster as it really is. */
 final class ClusterAgreement {
     private ClusterAgreement() {}
 
-    /** Whether all that run, and have not left, know all of those as alive and nobody else as live. */
+    /** Returns whether the nodes that run and have not left see exactly each other as alive. */
     static boolean holds(List<SimNode> nodes, Function<SimNode, ? extends Cluster> clusters) {
         SortedSet<String> running = new TreeSet<>();
         for (SimNode node : nodes) {
@@ -32,7 +32,7 @@ final class ClusterAgreement {
         return node.isUp() && !node.isPaused() && clusters.apply(node).self().status() == ClusterMember.Status.ALIVE;
     }
 
-    /** Whoever is suspected makes the set differ. */
+    /** Returns the live members. A suspect gets its status as a prefix, so that the set differs. */
     private static SortedSet<String> live(Cluster cluster) {
         SortedSet<String> live = new TreeSet<>();
         for (ClusterMember member : cluster.members()) {

@@ -9,8 +9,8 @@ import dev.hearsay.wire.WireConfig;
 /**
  * What all processes of a fixture have in common.
  *
- * @param seed everything random follows from it
- * @param wire what goes around messages in the beginning: it costs bytes, and is not put around anything
+ * @param seed the source of all random choices
+ * @param wire the initial wire settings. They count toward packet sizes, but nothing is really encoded
  */
 record FixtureSettings(
         long seed, Config config, SerfConfig serf, StateConfig state, WireConfig wire, MessageConfig messages) {}

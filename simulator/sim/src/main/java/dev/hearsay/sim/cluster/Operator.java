@@ -66,7 +66,7 @@ public final class Operator {
         return this;
     }
 
-    /** Starts and stops processes so that exactly the first so many machines have one, which may be none. */
+    /** Starts and stops processes so that exactly the first {@code count} machines run one; that may be 0. */
     public Operator scaleTo(int count, Stop how) {
         IntStream.range(0, Bounds.range("count", count, 0, clusters.size())).forEach(this::start);
         stop(count, clusters.size(), how);

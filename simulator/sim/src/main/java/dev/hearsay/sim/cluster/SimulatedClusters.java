@@ -31,13 +31,14 @@ import org.jspecify.annotations.Nullable;
  * A test fixture that runs one {@link Cluster} per machine in virtual time. Nodes are named {@code n0}, {@code n1} and
  * so on, and join by name or by {@link #address}.
  *
- * <p>Everything happens on the caller's thread, and time passes only in {@link #run} and the {@code await} methods: there listeners are
- * called and futures complete, each at its moment, and one thing after the other. What an application does takes no time. Its own timers
- * come from {@link #scheduler}, and its time from {@link #clock}; then the settings, the seed and the order of calls decide everything, and
- * equal {@linkplain Simulation#traceHash() hashes} mean equal runs. Calls from another thread while time passes are refused.
+ * <p>Everything happens on the caller's thread, and time passes only in {@link #run} and the {@code await} methods.
+ * These call the listeners and complete the futures, one at a time and each at its moment. An application's code takes
+ * no time. If it takes its timers from {@link #scheduler} and its time from {@link #clock}, the settings, the seed and
+ * the order of calls decide everything, and equal {@linkplain Simulation#traceHash() hashes} mean equal runs. Calls
+ * from another thread while time passes are refused.
  *
- * <p>What a listener, a watcher or a timer throws ends the {@code run} or {@code await} in which it happens, as {@link
- * InvariantViolation}; in production it is logged. So an assertion may stand in a listener.
+ * <p>An exception in a listener, a watcher or a timer ends the current {@code run} or {@code await} with an
+ * {@link InvariantViolation}, whereas production logs it. So a listener may contain assertions.
  */
 public final class SimulatedClusters {
     private final FixtureSettings settings;
@@ -156,7 +157,7 @@ public final class SimulatedClusters {
 
     // ---- what an application is given
 
-    /** How many machines there are. */
+    /** Returns how many machines there are. */
     public int size() {
         return clusters.size();
     }
@@ -171,17 +172,17 @@ public final class SimulatedClusters {
         return at(node);
     }
 
-    /** The nodes of all machines, in the order of their index. */
+    /** Returns the nodes of all machines, in the order of their index. */
     public List<Cluster> clusters() {
         return List.copyOf(clusters);
     }
 
-    /** The name of that machine's node: {@code n0} for the first. */
+    /** Returns the name of that machine's node: {@code n0} for the first. */
     public String name(int node) {
         return at(node).process().node().name();
     }
 
-    /** Where that machine listens, as a seed: {@code 10.0.0.1:7946} for the first. */
+    /** Returns that machine's address, for use as a seed: {@code 10.0.0.1:7946} for the first. */
     public String address(int node) {
         return at(node).process().node().address().toString();
     }
@@ -194,7 +195,7 @@ public final class SimulatedClusters {
         return scheduler;
     }
 
-    /** The wall clock of that machine, in UTC. Virtual time begins in November 2023. */
+    /** Returns the wall clock of that machine, in UTC. Virtual time begins in November 2023. */
     public Clock clock(int node) {
         return VirtualClock.of(timeline, at(node).process().node());
     }
@@ -394,12 +395,12 @@ public final class SimulatedClusters {
 
     // ---- time
 
-    /** Virtual time since the start. */
+    /** Returns virtual time since the start. */
     public Duration now() {
         return Duration.ofNanos(timeline.now());
     }
 
-    /** The seed from which everything random follows. */
+    /** Returns the seed from which everything random follows. */
     public long seed() {
         return settings.seed();
     }
@@ -462,7 +463,7 @@ public final class SimulatedClusters {
         return Duration.ofNanos(timeline.now() - start);
     }
 
-    /** Every node but the first joins through the first; waits until all agree. */
+    /** Makes every other node join through the first, and waits until all agree. */
     public SimulatedClusters joinAll(Duration within) {
         for (int i = 1; i < clusters.size(); i++) {
             var unused = at(i).join(name(0));
@@ -472,25 +473,28 @@ public final class SimulatedClusters {
     }
 
     /**
-     * Waits until every node that runs, and has not left, knows all of those as alive and nobody else as live.
+     * Waits until the nodes that run and have not left see exactly each other as alive.
      *
      * @return how long it took
      * @throws InvariantViolation if they do not agree within that time
      */
     public Duration awaitAgreement(Duration within) {
         return await(
-                "not all that run see each other, and nobody else",
+                "the running nodes do not see exactly each other as alive",
                 () -> ClusterAgreement.holds(simulation.nodes(), this::at),
                 within);
     }
 
     // ---- inside
 
-    /** Lets time pass up to that moment, or until the condition holds, asked after each thing that happens. Whether it holds. */
+    /**
+     * Advances time to that moment, or until the condition holds, which is checked after each event. Returns whether it
+     * holds.
+     */
     private boolean pass(long until, BooleanSupplier over) {
         if (runner != null) {
             throw new IllegalStateException(
-                    "time passes already: run and await are for the test, not for listeners and timers");
+                    "time is already passing: call run and await from the test, not from listeners and timers");
         }
         runner = Thread.currentThread();
         try {
@@ -513,7 +517,7 @@ public final class SimulatedClusters {
         }
     }
 
-    /** An application has thrown what nobody catches: the first of these is told. */
+    /** Records an application's uncaught exception. The first one fails the test. */
     void failed(SimNode node, Throwable thrown) {
         if (failure == null && thrown instanceof InvariantViolation violation) {
             failure = violation;
@@ -523,12 +527,12 @@ public final class SimulatedClusters {
         }
     }
 
-    /** Whoever calls a node does so on the thread on which time passes, or while it does not. */
+    /** Refuses a call from another thread while time passes. */
     void enter() {
         Thread now = runner;
         if (now != null && now != Thread.currentThread()) {
             throw new IllegalStateException("called on " + Thread.currentThread() + " while time passes on " + now
-                    + ": what an application does on threads of its own cannot be repeated; give it scheduler(...)");
+                    + ": work on an application's own threads is not repeatable; run it on scheduler(...)");
         }
     }
 }

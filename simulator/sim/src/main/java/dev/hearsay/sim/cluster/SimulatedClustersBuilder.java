@@ -52,31 +52,34 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** What the network does while nothing is broken. Default {@link Network#lan()}. */
+    /** Sets the initial network. Default {@link Network#lan()}. */
     public SimulatedClustersBuilder network(Network value) {
         network = value;
         return this;
     }
 
-    /** The same network with that share of lost packets, 0 to 1. */
+    /** Sets the network's share of lost packets, 0 to 1. */
     public SimulatedClustersBuilder loss(double share) {
         network = network.withLoss(share);
         return this;
     }
 
-    /** How all nodes behave. Default {@link Config#lan()}. */
+    /** Sets the configuration of every node. Default {@link Config#lan()}. */
     public SimulatedClustersBuilder config(Config value) {
         config = value;
         return this;
     }
 
-    /** Limits of user events and queries, and coordinates. Default {@link SerfConfig#DEFAULTS}. */
+    /**
+     * Sets the limits of user events and queries, and whether there are coordinates. Default
+     * {@link SerfConfig#DEFAULTS}.
+     */
     public SimulatedClustersBuilder serf(SerfConfig value) {
         serf = value;
         return this;
     }
 
-    /** Whether nodes take part in shared state, and how it spreads. Default {@link StateConfig#DEFAULTS}. */
+    /** Sets whether nodes take part in shared state, and how it spreads. Default {@link StateConfig#DEFAULTS}. */
     public SimulatedClustersBuilder state(StateConfig value) {
         state = value;
         return this;
@@ -93,9 +96,9 @@ public final class SimulatedClustersBuilder {
     }
 
     /**
-     * The tags with which a process starts, by the index of its machine; asked at each start. Default: none.
+     * Supplies a process's tags at each start, by the index of its machine. Default: none.
      *
-     * @param value its tags must fit; else {@link #start} throws {@link IllegalArgumentException}
+     * @param value the tags must fit into the metadata, or {@link #start} throws {@link IllegalArgumentException}
      */
     public SimulatedClustersBuilder tags(IntFunction<Map<String, String>> value) {
         tags = value;
@@ -114,7 +117,9 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
-    /** Machines keep the shared state on disk when their process ends, as with {@code Hearsay.Builder.stateStore} and sync. */
+    /**
+     * Gives every machine a state store that outlasts its process, like {@code Hearsay.Builder.stateStore} with sync.
+     */
     public SimulatedClustersBuilder durable() {
         return durable(node -> true);
     }

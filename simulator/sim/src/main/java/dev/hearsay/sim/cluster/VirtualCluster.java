@@ -33,7 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** A node in virtual time, as its application sees it. What it is told to do is in the trace. */
+/** A node in virtual time, as its application sees it. Calls to it are recorded in the trace. */
 final class VirtualCluster extends NodeCluster<VirtualLoop> {
     private final VirtualProcess process;
     private final Function<String, @Nullable Address> names;
@@ -42,7 +42,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     private boolean begun;
 
     /**
-     * A process that is about to start.
+     * Creates the node of a process that is about to start.
      *
      * @param names the address of a machine; null if there is none of that name
      */
@@ -120,7 +120,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
         driver.acted();
     }
 
-    /** The machine's wall clock has been set. */
+    /** Tells the node that the machine's wall clock has been set. */
     void onClockSet() {
         command(() -> driver.turn((node, now, out) -> node.state().onClock(driver.wallMillis(), now)));
     }

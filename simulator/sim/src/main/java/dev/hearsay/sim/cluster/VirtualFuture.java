@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A future that completes in virtual time: to block for it would be to block for ever, and is refused. */
+/** A future that completes in virtual time. It refuses to block, because that would never end. */
 final class VirtualFuture<T> extends CompletableFuture<T> {
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
@@ -33,8 +33,8 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
     static void refuse(boolean done) {
         if (!done) {
             throw new IllegalStateException(
-                    "not done yet, and to wait here would be for ever: virtual time passes only while "
-                            + "the test has it pass; use SimulatedClusters.await, or whenComplete");
+                    "not done yet, and waiting here would never end: virtual time passes only while "
+                            + "the test advances it; use SimulatedClusters.await, or whenComplete");
         }
     }
 }

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** The loop of one node in virtual time: what is posted to it happens at the same moment, after what was posted before. */
+/** One node's loop in virtual time. Posted tasks run at the same moment, in order. */
 final class VirtualLoop implements NodeLoop {
     private final VirtualProcess process;
     private final NodeHost host;
@@ -54,19 +54,19 @@ final class VirtualLoop implements NodeLoop {
 
     // ---- what the simulation tells
 
-    /** The node says something, in the middle of a turn. */
+    /** Takes an event that the node emits during a turn. */
     void emitted(Event event) {
         if (!host.onState(event)) {
             events.add(event);
         }
     }
 
-    /** The node begins. What it says meanwhile is no news: it has joined itself. */
+    /** Discards the events of the node's start, which only say that it has joined itself. */
     void begun() {
         events.clear();
     }
 
-    /** A turn is over. */
+    /** Ends a turn. */
     void acted() {
         if (!stopped) {
             host.onTurnEnd();
@@ -74,7 +74,7 @@ final class VirtualLoop implements NodeLoop {
         }
     }
 
-    /** The process was killed: nobody is left to hear of it. */
+    /** Stops the loop of a killed process. */
     void killed() {
         if (!stopped) {
             stopped = true;
@@ -205,7 +205,7 @@ final class VirtualLoop implements NodeLoop {
         snapshot = new PublishedView(core.self(), version, members, table.live(), figures);
     }
 
-    /** What the simulation counts of it; the rest is 0. */
+    /** Returns the traffic that the simulation counts. Other kinds are 0. */
     private Traffic traffic() {
         SimNode node = process.node();
         Traffic traffic = new Traffic();

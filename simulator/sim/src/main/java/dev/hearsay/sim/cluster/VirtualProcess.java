@@ -6,7 +6,7 @@ import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Timeline;
 import java.util.concurrent.RejectedExecutionException;
 
-/** One process on a machine, from its start to its end: whatever an application does there, it does as long as the process is there. */
+/** One process on a machine, from its start to its end. An application's tasks run only while the process exists. */
 final class VirtualProcess {
     private final SimulatedClusters clusters;
     private final Timeline timeline;
@@ -40,28 +40,28 @@ final class VirtualProcess {
         return machine;
     }
 
-    /** The machine's monotonic clock, in nanoseconds. */
+    /** Returns the machine's monotonic clock, in nanoseconds. */
     long nanos() {
         return timeline.nanoTime(node);
     }
 
-    /** Whether it runs, or stands still: one whose node was closed goes on, one that was killed does not. */
+    /** Returns whether the process exists, paused or not. Closing its node does not end it, but a kill does. */
     boolean alive() {
         return timeline.starts(node) == start && (node.isUp() || closed);
     }
 
-    /** The application closes its node. */
+    /** Closes the node on behalf of its application. */
     void close() {
         closed = true;
         timeline.end(node);
     }
 
-    /** The process ends after its node was closed. */
+    /** Ends the process after its node was closed. */
     void exit() {
         closed = false;
     }
 
-    /** Does it after that time, if the process is still there. */
+    /** Runs an action after a delay, if the process still exists. */
     void later(long delayNanos, Runnable action) {
         timeline.schedule(node, delayNanos, () -> {
             if (alive()) {
@@ -80,18 +80,18 @@ final class VirtualProcess {
         }
     }
 
-    /** The application has thrown what nobody catches. */
+    /** Reports an application's uncaught exception. */
     void failed(Throwable failure) {
         clusters.failed(node, failure);
     }
 
-    /** How the application is called here. */
+    /** Returns the executors on which the application is called. */
     Callbacks callbacks() {
         return new Callbacks(
                 this::executeForListeners, action -> later(0, action), (event, failure) -> failed(failure));
     }
 
-    /** The application's executor, with its faults. Tasks keep their order when its delay shrinks. */
+    /** Runs a task on the application's executor, with its faults. Tasks keep their order when the delay shrinks. */
     private void executeForListeners(Runnable task) {
         if (machine.rejectsTasks) {
             throw new RejectedExecutionException("the executor of " + node.name() + " is full");
@@ -101,7 +101,7 @@ final class VirtualProcess {
         later(lastTaskAt - now, task);
     }
 
-    /** Whoever calls a node does so on the thread on which time passes, or while it does not. */
+    /** Refuses a call from another thread while time passes. */
     void enter() {
         clusters.enter();
     }

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * One thread of a process, in virtual time: a task takes no time, and tasks come in the order of their moments. What a task throws that was
- * executed or scheduled fails the test; that of one that was submitted is in its future.
+ * One thread of a process, in virtual time. A task takes no time, and tasks run in the order of their times. An
+ * exception in an executed or scheduled task fails the test. That of a submitted task goes to its future.
  */
 final class VirtualScheduler extends AbstractExecutorService implements ScheduledExecutorService {
     private final VirtualProcess process;
@@ -150,13 +150,13 @@ final class VirtualScheduler extends AbstractExecutorService implements Schedule
         return shutdown && pending.isEmpty();
     }
 
-    /** Whether all tasks are done now: nothing would happen while somebody waits. */
+    /** Returns at once whether all tasks are done, because time does not pass while the caller waits. */
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) {
         return isTerminated();
     }
 
-    /** Something to do once, or again and again: then the period is not 0, and negative if it counts from the end of a run. */
+    /** A task. Its period is 0 if it runs once, and negative if it counts from the end of a run. */
     private final class Task<V> extends FutureTask<V> implements RunnableScheduledFuture<V> {
         private final long period;
         private final boolean telling;

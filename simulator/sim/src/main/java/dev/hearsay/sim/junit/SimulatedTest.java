@@ -9,9 +9,9 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A test that runs once for each of several seeds, in virtual time. It has a parameter of type {@link
- * dev.hearsay.sim.cluster.SimulatedClusters}, and gets one that has started; or of type {@link
- * dev.hearsay.sim.cluster.SimulatedClustersBuilder}, to set more and start it itself.
+ * A test that runs once for each of several seeds, in virtual time. It has a parameter of type
+ * {@link dev.hearsay.sim.cluster.SimulatedClusters}, and gets one that has started; or of type
+ * {@link dev.hearsay.sim.cluster.SimulatedClustersBuilder}, to set more and start it itself.
  *
  * <pre>{@code
  * @SimulatedTest(nodes = 5, seeds = 50, loss = 0.02)
@@ -21,8 +21,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>Each run bears its seed in its name. What fails says it, too; {@code -Dhearsay.seed=17} repeats only the run with that seed, in the
- * JVM of the tests, on any machine.
+ * <p>Each run has its seed in its name, and so does each failure. {@code -Dhearsay.seed=17} repeats only the run with
+ * that seed, in the JVM of the tests, on any machine.
  */
 @Documented
 @Target(ElementType.METHOD)

@@ -76,7 +76,7 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
         }
     }
 
-    /** Says with which seed a test has failed. */
+    /** Adds the seed to a test's failure. */
     private record Repeat(long seed) implements TestExecutionExceptionHandler {
         @Override
         public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
@@ -85,7 +85,7 @@ final class SimulatedTestExtension implements TestTemplateInvocationContextProvi
         }
     }
 
-    /** Stands under the failure. */
+    /** A suppressed exception that names the seed. */
     static final class Seed extends RuntimeException {
         private static final long serialVersionUID = 1;
 

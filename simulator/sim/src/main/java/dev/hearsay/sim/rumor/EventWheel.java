@@ -5,11 +5,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is going to happen, in order, at eight bytes each: a ring of ticks of 2^{@value #TICK_BITS} ns. An event is a number of
+ * The queue of future events, at eight bytes each: a ring of ticks of 2^{@value #TICK_BITS} ns. An event is a number of
  * {@value #PAYLOAD_BITS} bits; those at the same nanosecond come in the order of these numbers.
  *
- * <p>Only the events of one tick are sorted, by radix where they are many: where all links are equally slow, hundreds of thousands happen in the
- * same nanosecond. What lies beyond the ring waits in a tree until it comes round.
+ * <p>Only the events of one tick are sorted, by radix where they are many: where all links are equally slow, hundreds
+ * of thousands happen in the same nanosecond. What lies beyond the ring waits in a tree until it comes round.
  */
 final class EventWheel {
     static final int TICK_BITS = 16;
@@ -33,12 +33,12 @@ final class EventWheel {
     private long size;
     private long time;
 
-    /** How many events are waiting. */
+    /** Returns how many events are waiting. */
     long size() {
         return size;
     }
 
-    /** The time of the event taken last, in virtual nanoseconds. */
+    /** Returns the time of the event taken last, in virtual nanoseconds. */
     long time() {
         return time;
     }
@@ -55,7 +55,7 @@ final class EventWheel {
         }
     }
 
-    /** Takes the first event, which must exist: its payload. {@link #time} says when. */
+    /** Takes the first event, which must exist, and returns its payload. {@link #time} returns its time. */
     long take() {
         if (next == end && late.isEmpty()) {
             advance();
@@ -105,7 +105,7 @@ final class EventWheel {
         }
         Slot slot = ring[place];
         if (slot == null) {
-            // The tree may have it: it was beyond the ring when it began.
+            // The tree has the slot if its tick was beyond the ring when its first event was added.
             Slot waited = beyond.isEmpty() ? null : beyond.remove(its);
             slot = waited == null ? new Slot() : waited;
             ring[place] = slot;
@@ -130,7 +130,7 @@ final class EventWheel {
             count++;
         }
 
-        /** Into the batch, and the chunks back to those that are free. */
+        /** Moves the events into the batch, and frees the chunks. */
         void empty() {
             int to = count;
             for (Chunk each = newest; each != null; ) {

@@ -156,7 +156,7 @@ class SimulatedClustersTest {
         for (var way : List.<org.junit.jupiter.api.function.Executable>of(
                 sent::get, sent::join, sent.thenApply(x -> x)::join)) {
             Exception e = assertThrows(IllegalStateException.class, way);
-            assertTrue(e.getMessage().contains("virtual time passes only while the test has it pass"), e::getMessage);
+            assertTrue(e.getMessage().contains("virtual time passes only while the test advances it"), e::getMessage);
         }
     }
 
@@ -189,7 +189,7 @@ class SimulatedClustersTest {
         SimulatedClusters clusters = three();
         clusters.scheduler(0).execute(() -> clusters.run(MINUTE));
         InvariantViolation e = assertThrows(InvariantViolation.class, () -> clusters.run(MINUTE));
-        assertTrue(e.getCause().getMessage().startsWith("time passes already"), e::getMessage);
+        assertTrue(e.getCause().getMessage().startsWith("time is already passing"), e::getMessage);
     }
 
     @Test
@@ -205,7 +205,7 @@ class SimulatedClustersTest {
             } catch (InterruptedException e) {
                 throw new AssertionError(e);
             }
-            assertTrue(refused[0].getMessage().contains("give it scheduler(...)"), refused[0]::getMessage);
+            assertTrue(refused[0].getMessage().contains("run it on scheduler(...)"), refused[0]::getMessage);
         });
         clusters.run(Duration.ofMillis(1));
     }

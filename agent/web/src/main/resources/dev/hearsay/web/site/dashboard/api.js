@@ -55,7 +55,7 @@ export class Api {
       }
       throw patience.signal.aborted
         ? new ApiError(0, "no_answer", `no answer from the agent within ${PATIENCE_MILLIS / 1000} s`)
-        : new ApiError(0, "no_json", `the answer to ${method} ${path} is no JSON: ${e.message}`);
+        : new ApiError(0, "no_json", `the answer to ${method} ${path} is not JSON: ${e.message}`);
     } finally {
       clearTimeout(timer);
     }

@@ -25,7 +25,7 @@ class Plot {
       this.svg.node(),
       this.legend,
     );
-    this.svg.attr("aria-label", `${title} over time; the figures are in the list below`);
+    this.svg.attr("aria-label", `${title} over time; the values are in the list below`);
     this.xAxis = this.svg.append("g").attr("class", "axis");
     this.yAxis = this.svg.append("g").attr("class", "axis");
     this.marks = this.svg.append("g");
@@ -190,7 +190,7 @@ export class HistogramPlot extends Plot {
       .attr("y", (cell) => y(cell.row + 1))
       .attr("height", y(0) - y(1) - 0.5)
       .attr("opacity", (cell) => 0.25 + 0.75 * Math.sqrt(cell.count / most));
-    this.empty.attr("x", (LEFT + this.width) / 2).text(cells.length === 0 ? "No writes of others in this time." : "");
+    this.empty.attr("x", (LEFT + this.width) / 2).text(cells.length === 0 ? "No writes from other members in this time." : "");
     this.tell();
   }
 

@@ -49,9 +49,9 @@ function sentence(connection) {
     case "away":
       return connection.since === 0
         ? `No answer from the agent: ${connection.reason}.`
-        : `No answer from the agent since ${clock(connection.since)}; what you see is of then.`;
+        : `No answer from the agent since ${clock(connection.since)}; the page shows what was known then.`;
     case "denied":
-      return "The agent wants a token.";
+      return "The agent needs a token.";
     default:
       return connection.reason === "" ? "Asking the agent …" : `Asking the agent … (${connection.reason})`;
   }

@@ -37,7 +37,7 @@ export class Faults {
   }
 
   #shares() {
-    const draw = this.#button("draw-cut", "Draw a cut by finger", () => {
+    const draw = this.#button("draw-cut", "Draw a cut by touch", () => {
       this.#stages.setCutting(!this.#stages.cutting);
       draw.setAttribute("aria-pressed", String(this.#stages.cutting));
     });

@@ -35,7 +35,7 @@ export class Figures {
     const rows = player.tracks.map((track, i) => this.#rows(track, settings[i], track.sampleAt(player.now), members));
     byId("figures").classList.toggle("two", two);
     byId("figures").replaceChildren(
-      el("thead", { class: two ? "" : "unseen" }, el("tr", {}, el("th", { scope: "col" }, "Figure"),
+      el("thead", { class: two ? "" : "unseen" }, el("tr", {}, el("th", { scope: "col" }, "Metric"),
         ...rows.map((_, i) => el("th", { scope: "col", class: "number" }, two ? "AB"[i] : "Value")))),
       el("tbody", {}, ...rows[0].map(([name, , id], r) => el("tr", { "data-figure": id }, el("th", { scope: "row" }, name),
         ...rows.map((one) => el("td", { class: "number" }, one[r][1]))))));
@@ -76,7 +76,7 @@ export class Figures {
       return `${of}informed ${number(playback.informed)} of ${number(settings[i].n)}`;
     });
     const after = `${texts.join("; ")} after ${time(player.now)}`;
-    const over = player.settled && !members ? ", and that is the end: nobody tells it any more" : "";
+    const over = player.settled && !members ? ", and that is the end: nobody spreads it any more" : "";
     const slow = player.playing && player.lag > 0.7 ? "; the engine cannot go faster" : "";
     return `${after}${over}${slow}${player.goal === null ? "" : "; running on to the moment you chose"}.`;
   }

@@ -7,7 +7,7 @@ import { onThemeChange } from "../common/theme.js";
 const SIZE = 18;
 const NONE = { suspect: 0, failed: 0 };
 const RUMOR_NODES = [
-  ["blank", NONE, "has not heard it"], ["tells", NONE, "tells it"], ["quiet", NONE, "has it, tells no more"],
+  ["blank", NONE, "has not heard it"], ["tells", NONE, "tells it"], ["quiet", NONE, "has it, no longer spreads it"],
   ["paused", NONE, "paused"], ["down", NONE, "crashed"],
 ];
 const CLUSTER_NODES = [
@@ -16,7 +16,7 @@ const CLUSTER_NODES = [
   ["down", { suspect: 0.3, failed: 0.4 }, "ring: share that suspects it, that holds it failed"],
 ];
 const WORDS = {
-  payload: "rumor", digest: "announcement, digest or request", ping: "ping", ack: "ack", indirect: "ping by way of a third",
+  payload: "rumor", digest: "announcement, digest or request", ping: "ping", ack: "ack", indirect: "indirect ping",
   news: "news of members", stream: "stream, exchange", server: "from the server",
 };
 const OF_CLUSTER = ["ping", "ack", "indirect", "news"];

@@ -13,7 +13,7 @@ export async function readLink(engine, link) {
   const b = await engine.parse(second);
   const problems = [...a.problems, ...b.problems.map((problem) => `B: ${problem}`)];
   if (rest.length > 0) {
-    problems.push("'versus' stands there more than once: two settings can be compared, the others are left out");
+    problems.push("'versus' appears more than once: two settings can be compared, the others are left out");
   }
   if (b.actions.length > 0) {
     problems.push("B: 'do' belongs to the part before 'versus'; its actions happen to both");

@@ -12,7 +12,7 @@ const DEEDS = [
   ["pause", "Pause", [PROCESS.up]], ["resume", "Resume", [PROCESS.paused]],
 ];
 const PROCESSES = ["up", "paused", "crashed", "left"];
-const RUMORS = ["has not heard the rumor", "has heard it and tells it", "has heard it and tells it no more"];
+const RUMORS = ["has not heard the rumor", "has heard it and spreads it", "has heard it and no longer spreads it"];
 
 export class NodePanel {
   #session;

@@ -65,7 +65,7 @@ export class Stages {
 
   #view(settings, i) {
     const side = "ab"[i];
-    const canvas = el("canvas", { id: `stage-${side}`, role: "img", "aria-label": "Nodes and packets; the line below says what is to be seen",
+    const canvas = el("canvas", { id: `stage-${side}`, role: "img", "aria-label": "Nodes and packets; the line below describes them",
       "aria-describedby": "status" });
     const line = document.createElementNS(SVG, "line");
     const overlay = document.createElementNS(SVG, "svg");

@@ -25,8 +25,8 @@ export class NodeTable {
       this.draw(0, true);
     };
     byId("table").replaceChildren(
-      el("div", { class: "buttons" }, el("button", { type: "button", id: "table-back", onclick: turn(-1) }, "Back"), this.#said,
-        el("button", { type: "button", id: "table-on", onclick: turn(1) }, "On")),
+      el("div", { class: "buttons" }, el("button", { type: "button", id: "table-back", onclick: turn(-1) }, "Previous"), this.#said,
+        el("button", { type: "button", id: "table-on", onclick: turn(1) }, "Next")),
       el("div", { class: "scroll", role: "region", "aria-label": "Nodes", tabIndex: 0 }, this.#body));
     byId("table-fold").addEventListener("toggle", wake);
     session.addEventListener("loaded", () => {

@@ -106,7 +106,7 @@ async function tell(result, act, done) {
 function tagRow(key, value, changed) {
   const field = (name, text, label, placeholder) =>
     el("input", { class: name, value: text, "aria-label": label, autocomplete: "off", spellcheck: false, placeholder });
-  const away = el("button", { type: "button", class: "plain danger", "aria-label": "Take this tag away" }, "✕");
+  const away = el("button", { type: "button", class: "plain danger", "aria-label": "Remove this tag" }, "✕");
   const fields = [field("tag-key", key, "Tag", "tag"), field("tag-value", value, "Value of the tag", "value")];
   const line = el("div", { class: "row tag-row" }, fields, away);
   away.addEventListener("click", () => {

@@ -33,7 +33,7 @@ export class EntriesCard {
     this.prefix = el("input", {
       type: "search",
       id: "entries-prefix",
-      placeholder: "keys that begin so",
+      placeholder: "start of a key",
       autocomplete: "off",
       spellcheck: false,
     });
@@ -41,7 +41,7 @@ export class EntriesCard {
     this.head = el("tr", {});
     this.body = el("tbody", { id: "entries" });
     this.empty = el("p", { class: "empty", id: "entries-empty" });
-    this.before = el("button", { type: "button", id: "entries-before", onclick: () => this.#turn(-1) }, "Before");
+    this.before = el("button", { type: "button", id: "entries-before", onclick: () => this.#turn(-1) }, "Previous");
     this.after = el("button", { type: "button", id: "entries-after", onclick: () => this.#turn(1) }, "Next");
     this.writing = el("div", { id: "entries-form" });
     this.element = el(
@@ -147,7 +147,7 @@ export class EntriesCard {
     const writable = type !== "fact" || name === ownName(this.#app.state);
     this.form = writable ? writeForm(type, (given) => this.#write(given)) : null;
     this.writing.replaceChildren(
-      this.form === null ? el("p", { class: "quiet" }, "Only that member itself can change what it tells.") : this.form.element,
+      this.form === null ? el("p", { class: "quiet" }, "Only that member can change its facts.") : this.form.element,
     );
     setText(this.empty, writable ? "Nothing here. Write something below." : "Nothing here.");
   }

@@ -49,7 +49,7 @@ function buttons({ state, frames }, view) {
   pause.addEventListener("click", () => {
     view.pausedAt = view.pausedAt === null ? state.eventsTotal : null;
     pause.setAttribute("aria-pressed", String(view.pausedAt !== null));
-    setText(pause, view.pausedAt === null ? "Pause" : "Go on");
+    setText(pause, view.pausedAt === null ? "Pause" : "Resume");
     frames.mark("events");
   });
   clear.addEventListener("click", () => {
@@ -153,7 +153,7 @@ function publishCard(app) {
     name,
     el("label", { for: "event-payload" }, "Payload (text)"),
     payload,
-    el("label", { class: "check" }, coalesce, "of several in quick succession only the last matters"),
+    el("label", { class: "check" }, coalesce, "coalesce: of several in quick succession, only the last matters"),
     el("div", { class: "row" }, submit, result),
   );
   form.addEventListener("submit", async (event) => {
@@ -169,6 +169,6 @@ function publishCard(app) {
     }
     submit.disabled = false;
   });
-  const explained = el("p", { class: "quiet" }, "All members hear it, and run what they have for it.");
+  const explained = el("p", { class: "quiet" }, "All members get it, and run their handlers for it.");
   return card("publish-title", "Publish an event", null, explained, form);
 }

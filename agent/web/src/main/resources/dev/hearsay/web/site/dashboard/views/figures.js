@@ -42,15 +42,15 @@ const LINES = [
   {
     id: "plot-queues",
     title: "Queues",
-    help: "What waits to be told to others: updates are all of it, the others are among them",
+    help: "Messages waiting to be gossiped; updates include the other kinds",
     series: ["updates", "intents", "events", "queries"].map((name) => ({ label: name, value: (s) => s.queues[name] })),
     format: whole,
     least: 4,
   },
   {
     id: "plot-members",
-    title: "Members that are not well",
-    help: "As this agent believes",
+    title: "Unhealthy members",
+    help: "As this agent sees them",
     series: ["suspect", "failed"].map((name) => ({ label: name, value: (s) => s.members[name], step: true })),
     format: whole,
     least: 4,
@@ -66,7 +66,7 @@ const LINES = [
   {
     id: "plot-probes",
     title: "Probes each second",
-    help: "Failed ones had no ack; packets are dropped that could not be read or were not to be",
+    help: "Failed probes got no ack; dropped packets were unreadable or refused",
     series: [
       { label: "sent", value: perSecond("probes") },
       { label: "failed", value: perSecond("probes_failed") },
@@ -77,7 +77,7 @@ const LINES = [
   },
   {
     id: "plot-lag",
-    title: "Lateness",
+    title: "Lag",
     help: "Longest time that the node's loop was late, within a minute",
     series: [{ label: "worst in a minute", value: (s) => s.local.lag_worst_minute_seconds, step: true }],
     format: duration,
@@ -87,7 +87,7 @@ const LINES = [
 const DELAYS = {
   id: "plot-propagation",
   title: "Propagation delay",
-  help: "How long writes of others to the shared state took until they could be read here, by the clock of whoever wrote",
+  help: "Time until other members' writes to shared state were readable here, from the writer's clock",
   format: duration,
 };
 
@@ -100,7 +100,7 @@ export function figuresView(app) {
   const about = aboutCards(app);
   const element = page(
     "figures",
-    "Figures",
+    "Metrics",
     note,
     el(
       "div",
@@ -127,7 +127,7 @@ export function figuresView(app) {
   new ResizeObserver(() => frames.mark("figures")).observe(element);
   return {
     element,
-    title: () => "Figures",
+    title: () => "Metrics",
     show: () => {
       ends = [
         frames.watch(["figures", "agent", "delays", "shown"], draw),
@@ -176,7 +176,7 @@ function aboutCards(app) {
   const delays = el("dl", { class: "facts", id: "page-delays" });
   const filter = searchField("stats-filter", "part of a name");
   const body = el("tbody", {});
-  const heads = ["Figure", "Value"].map((title) => el("th", { scope: "col" }, title));
+  const heads = ["Metric", "Value"].map((title) => el("th", { scope: "col" }, title));
   const table = el("table", {}, el("thead", { class: "unseen" }, el("tr", {}, heads)), body);
   const drawStats = () => showStats(body, state.agent?.stats ?? {}, filter.value.trim().toLowerCase());
   filter.addEventListener("input", drawStats);
@@ -185,10 +185,10 @@ function aboutCards(app) {
     page: card("page-title", "This page", null, delays),
     stats: card(
       "stats-title",
-      "Everything it counts",
+      "All metrics",
       null,
       el("div", { class: "row" }, el("label", { for: "stats-filter" }, "Filter"), filter),
-      el("div", { class: "scroll stats", tabIndex: 0, role: "region", "aria-label": "All figures" }, table),
+      el("div", { class: "scroll stats", tabIndex: 0, role: "region", "aria-label": "All metrics" }, table),
     ),
     draw: (changed) => {
       if (changed.has("agent") || changed.has("shown")) {
@@ -237,7 +237,7 @@ function agentFacts({ agent, health }) {
   return [
     ["Hearsay", visible(agent.version)],
     ["Java", visible(agent.java)],
-    ["Runs for", duration(agent.uptime_seconds)],
+    ["Uptime", duration(agent.uptime_seconds)],
     ["Takes part", health.ready ? "yes" : "no: it has not asked all its seeds yet, or is about to leave"],
     ["Bound to", visible(config.bind ?? "")],
     ["Advertises", visible(config.advertise === "" ? "what it is bound to" : (config.advertise ?? ""))],

@@ -12,7 +12,7 @@ const KINDS = {
   suspected: "is suspected",
   refuted: "refuted the suspicion",
   failed: "failed",
-  damped: "is held as failed until it holds still",
+  damped: "is treated as failed until it is stable",
   leaving: "is leaving",
   left: "left",
   reaped: "was forgotten",
@@ -25,7 +25,7 @@ const GAPS = {
   resumed: "the connection was away for too long",
   busy: "the agent itself could not keep up",
   away: "the connection was away",
-  unknown: "the agent has started anew, and does not know what was before",
+  unknown: "the agent has restarted, and does not know what happened before",
 };
 
 /** An event of the store as a list item. */

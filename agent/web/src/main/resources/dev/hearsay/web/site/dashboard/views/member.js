@@ -121,7 +121,7 @@ function skeleton() {
       el(
         "div",
         { class: "column" },
-        card("self-title", "What it says of itself", null, parts.self),
+        card("self-title", "About this member", null, parts.self),
         card("history-title", "History", null, parts.history),
         card("facts-title", "Facts in shared state", null, parts.shared),
       ),
@@ -139,7 +139,7 @@ function drawHead(app, parts, name, member) {
   const status = member?.status ?? "unknown";
   const held =
     member?.damped === true
-      ? ", but answers: held back until it holds still"
+      ? ", but answers: held back until it is stable"
       : member?.restarting === true
         ? ": it restarts, and fails if it is not back in time"
         : "";
@@ -223,8 +223,8 @@ function drawRoundTrips(state, parts, name) {
   setText(
     parts.rttNote,
     error === undefined
-      ? "No coordinate of it is known yet."
-      : `${fromHere}Estimated from coordinates; its own may be wrong by ${Math.round(error * 100)} %, as it thinks itself.`,
+      ? "Its coordinate is not known yet."
+      : `${fromHere}Estimated from coordinates; its own coordinate may be off by ${Math.round(error * 100)} %, by its own estimate.`,
   );
 }
 
@@ -268,7 +268,7 @@ async function showFacts(app, parts, name) {
     const facts = answer.facts.filter((fact) => !SERVICE_FACTS.test(fact.key ?? ""));
     shownNow = [
       facts.length === 0
-        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "Those that hold its services are not listed here." : "It tells nothing of itself there.")
+        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "Those that hold its services are not listed here." : "It has no facts.")
         : el(
             "dl",
             { class: "facts" },

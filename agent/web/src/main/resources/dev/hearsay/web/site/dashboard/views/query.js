@@ -87,7 +87,7 @@ function queryForm() {
   const fields = {
     name: input("query-name", {}),
     payload: el("textarea", { id: "query-payload", rows: 2, spellcheck: false }),
-    nodes: input("query-nodes", { placeholder: "all; or names with commas between" }),
+    nodes: input("query-nodes", { placeholder: "all, or names separated by commas" }),
     tags: input("query-tags", { placeholder: "all; or zone=a role=^web" }),
     timeout: input("query-timeout", { placeholder: "by the size of the cluster; or 5s", class: "short" }),
   };
@@ -109,7 +109,7 @@ function queryForm() {
     fields.tags,
     label("timeout", "Timeout"),
     fields.timeout,
-    el("label", { class: "check" }, ack, "whoever hears it says so at once (ack)"),
+    el("label", { class: "check" }, ack, "members acknowledge it at once (ack)"),
     el("div", { class: "row" }, submit, stop),
     result,
   );
@@ -118,7 +118,7 @@ function queryForm() {
     fields,
     result,
     stop,
-    card: card("ask-title", "Ask the members", null, el("p", { class: "quiet" }, "Those answer that have a handler for it."), element),
+    card: card("ask-title", "Ask the members", null, el("p", { class: "quiet" }, "Members with a handler for it answer."), element),
     running: (on) => {
       submit.disabled = on;
       stop.disabled = !on;

@@ -21,7 +21,7 @@ export class Pager {
     };
     this.#size = size;
     this.#range = el("p", { class: "quiet", id: `${name}-range`, role: "status" });
-    this.#before = el("button", { type: "button", id: `${name}-before`, onclick: turn(-1) }, "Before");
+    this.#before = el("button", { type: "button", id: `${name}-before`, onclick: turn(-1) }, "Previous");
     this.#after = el("button", { type: "button", id: `${name}-after`, onclick: turn(1) }, "Next");
     this.element = el("div", { class: "row pager" }, this.#range, this.#before, this.#after);
   }

@@ -87,9 +87,9 @@ function showFigures(element, answer) {
   const refused = Number(stats.quarantined ?? 0);
   setText(
     element,
-    `Room taken: ${count(Number(stats.entries))} of ${count(limits.entries)} entries, with what was deleted lately; ` +
+    `Used: ${count(Number(stats.entries))} of ${count(limits.entries)} entries, including recent deletions; ` +
       `${bytes(Number(stats.bytes))} of ${bytes(limits.bytes)}` +
-      (refused > 0 ? `; ${counted(refused, "entry", "entries")} could not be right (hearsay state)` : ""),
+      (refused > 0 ? `; ${counted(refused, "entry", "entries")} quarantined (hearsay state)` : ""),
   );
 }
 
@@ -133,5 +133,5 @@ const EMPTY = {
   set: "None.",
   counter: "None.",
   register: "None.",
-  fact: "No member tells anything of itself.",
+  fact: "No member has facts.",
 };

@@ -15,7 +15,7 @@ export function tokenForm(app) {
   const form = el(
     "form",
     { id: "token-form" },
-    el("h2", { id: "token-title" }, "The agent wants a token"),
+    el("h2", { id: "token-title" }, "The agent needs a token"),
     el(
       "p",
       {},
@@ -40,7 +40,7 @@ export function tokenForm(app) {
   app.frames.watch(["connection"], () => {
     const { phase, reason } = app.state.connection;
     if (phase === "denied") {
-      problem.textContent = reason === "wrong" ? "That is not the agent's token: it refuses it." : "";
+      problem.textContent = reason === "wrong" ? "The agent refused this token." : "";
       if (!dialog.open) {
         dialog.showModal();
       }

@@ -9,9 +9,9 @@ const TITLES = {
   set: "Add an element",
   counter: "Count",
   register: "Set the value",
-  fact: "Tell something of this agent",
+  fact: "Set a fact of this agent",
 };
-const BUTTONS = { map: "Put", set: "Add", counter: "Add", register: "Set", fact: "Tell" };
+const BUTTONS = { map: "Put", set: "Add", counter: "Add", register: "Set", fact: "Set" };
 
 /**
  * Makes the form.
@@ -57,7 +57,7 @@ export function writeForm(type, write) {
       result.textContent =
         typeof entry.value === "string"
           ? ""
-          : `The value is no text (${payloadText(undefined, entry.valueBase64)}): what you write replaces it.`;
+          : `The value is not text (${payloadText(undefined, entry.valueBase64)}): what you write replaces it.`;
       fields.get("value").input.focus();
     },
   };
@@ -71,12 +71,12 @@ function fieldsOf(type) {
     add("key", type === "set" ? "Element" : "Key", line("key"));
   }
   if (type === "counter") {
-    add("amount", "Amount; a negative one takes off", line("amount", { inputMode: "numeric", value: "1", class: "short" }));
+    add("amount", "Amount; a negative one subtracts", line("amount", { inputMode: "numeric", value: "1", class: "short" }));
   } else if (type !== "set") {
     add("value", "Value (text)", el("textarea", { id: "write-value", rows: 2, spellcheck: false }));
   }
   if (type !== "fact") {
-    add("ttl", "Time to live, as 10m or 1h30m; empty for good", line("ttl", { class: "short" }));
+    add("ttl", "Time to live, such as 10m or 1h30m; empty for none", line("ttl", { class: "short" }));
   }
   return fields;
 }
