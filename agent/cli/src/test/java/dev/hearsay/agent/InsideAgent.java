@@ -13,6 +13,7 @@ import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Codec;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.net.Await;
+import dev.hearsay.node.text.HostPort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -20,6 +20,7 @@ import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;

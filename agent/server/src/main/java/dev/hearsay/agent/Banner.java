@@ -6,6 +6,7 @@ import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.text.HostPort;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 

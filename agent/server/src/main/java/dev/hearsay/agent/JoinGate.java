@@ -7,6 +7,7 @@ import dev.hearsay.api.StateListener;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
+import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -162,7 +163,7 @@ final class JoinGate implements AutoCloseable {
             LOG.warn(
                     "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
                             + "The first members of a new cluster do so, too",
-                    GoDuration.text(wait));
+                    Durations.text(wait));
             if (comparison != null) {
                 comparison.cancel(false);
             }

@@ -2,6 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Objects;
@@ -157,7 +158,7 @@ final class Lifecycle {
 
     private void drain(Duration time) {
         if (!time.isZero()) {
-            out.println("==> Not ready any more, and going on for " + GoDuration.text(time)
+            out.println("==> Not ready any more, and going on for " + Durations.text(time)
                     + " so that load balancers notice. A second signal ends that.");
             drained.completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                     .join();
@@ -169,7 +170,7 @@ final class Lifecycle {
         if (within.isZero()) {
             return;
         }
-        LOG.info("telling the others that this agent will be back within {}", GoDuration.text(within));
+        LOG.info("telling the others that this agent will be back within {}", Durations.text(within));
         try {
             awaitDeparture(cluster, cluster.announceRestart(within), bound);
         } catch (ExecutionException e) {

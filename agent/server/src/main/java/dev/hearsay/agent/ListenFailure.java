@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Locale;

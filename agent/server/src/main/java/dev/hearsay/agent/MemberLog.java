@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.node.text.HostPort;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

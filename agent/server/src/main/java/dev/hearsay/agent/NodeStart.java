@@ -8,6 +8,7 @@ import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.core.Versions;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

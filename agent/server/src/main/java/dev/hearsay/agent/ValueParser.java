@@ -1,10 +1,12 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.node.text.HostPort;
 import java.util.Map;
 
 /**
  * How values are read that have no type of their own, in flags as in files. An exception's message is the rule that the text
- * breaks; where the text stands, the caller knows. So do {@link HostPort}, {@link GoDuration} and
+ * breaks; where the text stands, the caller knows. So do {@link HostPort}, {@link Durations} and
  * {@link dev.hearsay.agent.log.LogLevel}.
  */
 public final class ValueParser {

@@ -1,9 +1,9 @@
 package dev.hearsay.bench.consul;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.bench.Loopback;
 import dev.hearsay.bench.LoopbackAgent;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,63 +2,31 @@ package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.CommandName;
 import dev.hearsay.agent.cli.sim.SimCommand;
+import dev.hearsay.agent.lean.PlainArguments;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Help.Ansi;
 
 /**
- * Finds the command and runs it. Each command is looked up by hand, so that only its own class is loaded and inspected: that
- * is most of the time a short command takes.
+ * Finds a command in the {@link CommandList}, parses its arguments and runs it.
  */
 public final class Cli {
     /** Serf's exit code for a command that does not exist, and for none at all. */
     static final int UNKNOWN_COMMAND = 127;
 
-    /** The commands, but for one that is not for people. */
-    private static final List<String> COMMANDS = List.of(
-            "agent",
-            "completion",
-            "counter",
-            "demo",
-            "event",
-            "force-leave",
-            "info",
-            "join",
-            "keygen",
-            "keys",
-            "lab",
-            "leave",
-            "map",
-            "members",
-            "monitor",
-            "partitions",
-            "query",
-            "reachability",
-            "register",
-            "request",
-            "rtt",
-            "services",
-            "set",
-            "sim",
-            "state",
-            "tags",
-            "topic",
-            "validate",
-            "version");
-
     private final PrintStream out;
     private final PrintStream err;
 
-    /** A command line that writes there. */
+    /** Makes a command line that prints to these streams. */
     public Cli(PrintStream out, PrintStream err) {
         this.out = out;
         this.err = err;
@@ -71,7 +39,7 @@ public final class Cli {
      */
     public int run(String... args) {
         for (String arg : args) {
-            // Java puts this sign in the place of bytes that are no text, and nothing tells what they were.
+            // Java has replaced bytes that are not UTF-8 with this character, so the argument is lost.
             if (arg.indexOf('\uFFFD') >= 0) {
                 err.println(
                         "Error: '" + arg + "' has bytes that are no UTF-8; write them in another way, as in Base64");
@@ -90,7 +58,7 @@ public final class Cli {
         return code == 0 ? 1 : code;
     }
 
-    /** Whether that has run an agent: what it prints is its log, and no result. */
+    /** Returns whether the arguments run an agent. Its output is a log, so losing it is no failure. */
     private static boolean isAgent(String... args) {
         return args.length > 0
                 && args[0].equals("agent")
@@ -108,7 +76,7 @@ public final class Cli {
                 return execute(new VersionCommand(out, err), new String[0]);
             }
             case "" -> {
-                err.print(usage());
+                err.print(CommandList.usage());
                 return UNKNOWN_COMMAND;
             }
             case "sim" -> {
@@ -121,49 +89,17 @@ public final class Cli {
         }
     }
 
-    /** All commands by name, in order. */
+    /** Returns all commands, sorted by name. */
     Map<String, Callable<Integer>> commands() {
-        Map<String, Callable<Integer>> commands = new LinkedHashMap<>();
-        for (String name : COMMANDS) {
+        Map<String, Callable<Integer>> commands = new TreeMap<>();
+        for (String name : CommandList.names()) {
             commands.put(name, Objects.requireNonNull(command(name), name));
         }
         return commands;
     }
 
     private @Nullable Callable<Integer> command(String name) {
-        return switch (name) {
-            case "agent" -> new AgentCommand(out, err);
-            case "completion" -> new CompletionCommand(out, err, this);
-            case "counter" -> new CounterCommand(out, err);
-            case "demo" -> new DemoCommand(out, err);
-            case "event" -> new EventCommand(out, err);
-            case "force-leave" -> new ForceLeaveCommand(out, err);
-            case "info" -> new InfoCommand(out, err);
-            case "join" -> new JoinCommand(out, err);
-            case "keygen" -> new KeygenCommand(out, err);
-            case "keys" -> new KeysCommand(out, err);
-            case "lab" -> new LabCommand(out, err);
-            case "leave" -> new LeaveCommand(out, err);
-            case "map" -> new MapCommand(out, err);
-            case "members" -> new MembersCommand(out, err);
-            case "monitor" -> new MonitorCommand(out, err);
-            case "partitions" -> new PartitionsCommand(out, err);
-            case "query" -> new QueryCommand(out, err);
-            case "reachability" -> new ReachabilityCommand(out, err);
-            case "register" -> new RegisterCommand(out, err);
-            case "request" -> new RequestCommand(out, err);
-            case "rtt" -> new RttCommand(out, err);
-            case "services" -> new ServicesCommand(out, err);
-            case "set" -> new SetCommand(out, err);
-            case "sim" -> new SimCommand(out, err);
-            case "state" -> new StateCommand(out, err);
-            case "tags" -> new TagsCommand(out, err);
-            case "topic" -> new TopicCommand(out, err);
-            case "validate" -> new ValidateCommand(out, err);
-            case "version" -> new VersionCommand(out, err);
-            case "warm-up" -> new WarmUpCommand(out);
-            default -> null;
-        };
+        return CommandList.find(name, out, err);
     }
 
     /** The simulator has commands of its own. */
@@ -189,7 +125,7 @@ public final class Cli {
     }
 
     private int execute(Callable<Integer> command, String[] args) {
-        if (command instanceof ClientCommand client && PlainArguments.fill(client, args)) {
+        if (command instanceof ClientCommand client && PlainArguments.fill(client, client.takesPayload(), args)) {
             try {
                 return client.call();
             } catch (UsageException e) {
@@ -203,7 +139,7 @@ public final class Cli {
         return parseAndExecute(command, args);
     }
 
-    /** Reads the command's arguments, once {@link GoFlags} has rewritten them. */
+    /** Returns the parser for the command's arguments, after {@link GoFlags} has rewritten them. */
     static CommandLine parser(Callable<Integer> command) {
         return new CommandLine(command)
                 .setPosixClusteredShortOptionsAllowed(false)
@@ -246,74 +182,13 @@ public final class Cli {
         if (command != null) {
             return execute(command, new String[] {"-help"});
         }
-        out.print(usage());
+        out.print(CommandList.usage());
         return 0;
     }
 
     private int unknown(String name) {
         err.println("Error: there is no command '" + name + "'");
-        err.print(usage());
+        err.print(CommandList.usage());
         return UNKNOWN_COMMAND;
-    }
-
-    /** What there is. */
-    static String usage() {
-        return """
-                Usage: hearsay [--version] [--help] <command> [<args>]
-
-                Finds other processes by gossip, and tells which of them are alive. Commands and flags are Serf's, but for
-                those about requests, topics, services and what all members share.
-
-                To see it work:
-                    demo            Starts five agents, kills one, and shows how the others notice
-
-                To understand it:
-                    lab             Opens a tour of gossip, and a lab to play with, in the browser
-
-                To try it out in the simulator:
-                    sim             Runs scenarios in virtual time: a lost rack, a bad network, ten thousand members
-
-                To run it:
-                    agent           Runs an agent: one member of a cluster
-                    validate        Checks an agent's configuration files
-                    members         Lists the members of the cluster
-                    join            Tells the agent to join a cluster
-                    leave           Has the agent leave the cluster and stop
-                    force-leave     Has a failed member regarded as left
-
-                To talk to its members:
-                    event           Tells all members that something happened
-                    query           Asks the members something, and shows their answers
-                    request         Asks one member, and prints its reply
-                    topic           Follows a topic, or publishes to it
-                    tags            Changes what the agent says about itself
-
-                To find services and owners:
-                    services        Lists, registers and watches services, and shows their health
-                    partitions      Shows who owns which partitions and keys
-
-                To share with them:
-                    state           Shows what all members share, and changes what this one tells of itself
-                    map             Reads and changes a map
-                    set             Reads and changes a set
-                    counter         Reads and changes a counter
-                    register        Reads and changes a register
-
-                To see how it is:
-                    monitor         Shows the log and the events of the agent as they occur
-                    info            Shows figures about the agent
-                    reachability    Tests whether all members can be reached
-                    rtt             Estimates the round trip between two members
-
-                Keys:
-                    keygen          Makes an encryption key
-                    keys            Changes the encryption keys of all members
-
-                Else:
-                    completion      Prints a script for the shell, so that Tab completes commands and flags
-                    version         Prints the version
-
-                "hearsay <command> --help" explains a command.
-                """;
     }
 }

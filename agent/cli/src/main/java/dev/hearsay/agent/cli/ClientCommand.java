@@ -1,10 +1,11 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.CommandName;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.lean.PlainArguments;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.ConnectException;

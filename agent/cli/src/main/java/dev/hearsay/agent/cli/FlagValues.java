@@ -1,9 +1,9 @@
 package dev.hearsay.agent.cli;
 
-import dev.hearsay.agent.GoDuration;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.agent.log.LogLevel;
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.node.text.HostPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -27,12 +27,12 @@ public final class FlagValues {
 
     /** A duration above zero in Go's notation. */
     public static Duration duration(String flag, String text) throws UsageException {
-        return read(flag, text, GoDuration::parse);
+        return read(flag, text, Durations::parse);
     }
 
     /** A duration in Go's notation, or zero, of which the unit may be left out. */
     public static Duration durationOrZero(String flag, String text) throws UsageException {
-        return text.matches("0+(ns|us|µs|ms|s|m|h)?") ? Duration.ZERO : duration(flag, text);
+        return text.matches("0+") || Durations.isZero(text) ? Duration.ZERO : duration(flag, text);
     }
 
     /** Refuses what is not a name, or a name and a payload. */

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.lean.PlainArguments.Flag;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -17,17 +18,6 @@ final class GoFlags {
     private static final Set<String> FALSE = Set.of("0", "f", "F", "false", "FALSE", "False");
 
     private GoFlags() {}
-
-    /** An argument that begins with a dash: its name with one dash, and what follows {@code =}, if there is one. */
-    record Flag(String name, @Nullable String value) {
-        static Flag of(String arg) {
-            String single = arg.startsWith("--") ? arg.substring(1) : arg;
-            int equals = single.indexOf('=');
-            return equals < 0
-                    ? new Flag(single, null)
-                    : new Flag(single.substring(0, equals), single.substring(equals + 1));
-        }
-    }
 
     /** The arguments for that command. */
     static String[] rewrite(CommandLine line, String[] args) throws UsageException {

@@ -1,9 +1,9 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Browser;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Signals;
 import dev.hearsay.agent.http.LabServer;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.web.Site;
 import dev.hearsay.web.SiteExport;
 import java.io.IOException;

@@ -24,9 +24,9 @@ final class Manual {
 
     /** The text of each page by its name, such as {@code hearsay-agent}. */
     Map<String, String> pages() {
-        Map<String, String> does = entries(Cli.usage());
+        Map<String, String> does = entries(CommandList.usage());
         ManPage first = page("hearsay", "finds other processes by gossip, and tells which are alive");
-        first.overview(Cli.usage());
+        first.overview(CommandList.usage());
         first.section("ENVIRONMENT");
         first.term("SERF_RPC_ADDR", "Where the agent listens for commands, if -rpc-addr does not say so.");
         first.term("SERF_RPC_AUTH", "The agent's RPC token, if -rpc-auth does not say so.");

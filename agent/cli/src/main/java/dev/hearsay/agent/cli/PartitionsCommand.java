@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.PartitionOption;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.PartitionsBody;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;

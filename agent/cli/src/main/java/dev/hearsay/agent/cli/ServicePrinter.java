@@ -1,8 +1,9 @@
 package dev.hearsay.agent.cli;
 
-import dev.hearsay.agent.HostPort;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.agent.rpc.ServiceClient;
+import dev.hearsay.node.text.HostPort;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.lean.GoJson;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;

@@ -2,6 +2,7 @@ package dev.hearsay.agent.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.MessageClient;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;

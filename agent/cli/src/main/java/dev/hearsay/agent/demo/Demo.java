@@ -2,9 +2,9 @@ package dev.hearsay.agent.demo;
 
 import dev.hearsay.agent.Browser;
 import dev.hearsay.agent.CommandName;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Signals;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;

@@ -1,12 +1,12 @@
 package dev.hearsay.agent.demo;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Main;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.agent.rpc.RpcMember;
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.demo;
 
-import dev.hearsay.agent.HostPort;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.FakeCluster;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.net.Ports;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.FakeCluster;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.KeyResult;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.coordinate.Coordinate;
+import dev.hearsay.node.text.HostPort;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

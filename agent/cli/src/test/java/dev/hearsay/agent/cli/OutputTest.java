@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.FakeCluster;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.InsideAgent;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogLine;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
+import dev.hearsay.node.text.HostPort;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.FileOutputStream;

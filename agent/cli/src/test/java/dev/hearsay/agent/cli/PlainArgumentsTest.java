@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.lean.PlainArguments;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,10 +51,12 @@ class PlainArgumentsTest {
             boolean plain = !option.usageHelp()
                     && option.arity().min() == option.arity().max();
             assertEquals(
-                    plain, PlainArguments.fill(command(name), option.arity().max() == 0 ? flag : flag + "=a"), flag);
+                    plain,
+                    PlainArguments.fill(command(name), false, option.arity().max() == 0 ? flag : flag + "=a"),
+                    flag);
             assertEquals(plain, field(option).getName().equals(PlainArguments.fieldName(flag)), flag);
         }
-        assertEquals(!spec.positionalParameters().isEmpty(), PlainArguments.fill(command(name), "a"));
+        assertEquals(!spec.positionalParameters().isEmpty(), PlainArguments.fill(command(name), false, "a"));
         List<Field> declared =
                 spec.args().stream().map(PlainArgumentsTest::field).toList();
         for (Class<?> type = command(name).getClass(); type != null; type = type.getSuperclass()) {
@@ -73,7 +76,7 @@ class PlainArgumentsTest {
             String[] args = arguments(spec, random);
             ClientCommand actual = command(name);
             ClientCommand expected = command(name);
-            if (PlainArguments.fill(actual, args)) {
+            if (PlainArguments.fill(actual, actual.takesPayload(), args)) {
                 filled++;
                 CommandLine line = Cli.parser(expected);
                 line.parseArgs(GoFlags.rewrite(line, args));

@@ -1,6 +1,5 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.core.Config;
@@ -8,6 +7,7 @@ import dev.hearsay.core.ConfigBuilder;
 import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;

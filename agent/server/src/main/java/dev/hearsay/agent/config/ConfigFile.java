@@ -7,8 +7,8 @@ import com.fasterxml.jackson.core.JsonStreamContext;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
@@ -318,7 +318,7 @@ final class ConfigFile {
         boolean zeroCounts = value.setting().row().zeroCounts;
         return switch (value.setting().kind()) {
             case TEXT -> value.text().isEmpty();
-            case TIME -> value.text().isEmpty() || (!zeroCounts && GoDuration.isZero(value.text()));
+            case TIME -> value.text().isEmpty() || (!zeroCounts && Durations.isZero(value.text()));
             case NUMBER -> !zeroCounts && value.text().equals("0");
             case SWITCH, DEFINITIONS -> false;
             case LIST -> value.texts().isEmpty();

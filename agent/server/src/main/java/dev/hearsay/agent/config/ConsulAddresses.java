@@ -1,10 +1,10 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
+import dev.hearsay.node.text.HostPort;
 import java.net.SocketException;
 import java.util.Comparator;
 import java.util.HashMap;

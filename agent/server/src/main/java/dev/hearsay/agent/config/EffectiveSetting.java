@@ -1,6 +1,6 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.GoDuration;
+import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +69,7 @@ public record EffectiveSetting(String name, String value, String from) {
         private @Nullable String settled(Setting setting) {
             return switch (setting) {
                 case BIND -> settings.address(setting).toString();
-                case RETRY_INTERVAL, BROADCAST_TIMEOUT -> GoDuration.text(settings.time(setting));
+                case RETRY_INTERVAL, BROADCAST_TIMEOUT -> Durations.text(settings.time(setting));
                 case RECONNECT_INTERVAL -> time(settings.config().reconnectIntervalNanos());
                 case RECONNECT_TIMEOUT -> time(settings.config().reapFailedAfterNanos());
                 case TOMBSTONE_TIMEOUT -> time(settings.config().reapLeftAfterNanos());
@@ -84,7 +84,7 @@ public record EffectiveSetting(String name, String value, String from) {
         }
 
         private static String time(long nanos) {
-            return GoDuration.text(Duration.ofNanos(nanos));
+            return Durations.text(Duration.ofNanos(nanos));
         }
 
         /** The setting that had the last word on this one. */

@@ -1,9 +1,9 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.core.membership.AllowList;
 import dev.hearsay.net.host.EnvironmentVariable;
+import dev.hearsay.node.text.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

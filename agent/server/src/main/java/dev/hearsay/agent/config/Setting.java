@@ -11,7 +11,6 @@ import static dev.hearsay.agent.config.SettingRow.pairs;
 import static dev.hearsay.agent.config.SettingRow.text;
 import static dev.hearsay.agent.config.SettingRow.time;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.Syslog;
@@ -20,6 +19,7 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.Trailer;

@@ -1,8 +1,8 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.GoDuration;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.ValueParser;
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.node.text.HostPort;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -90,7 +90,7 @@ final class SettingRow {
     /** A time above zero, unless {@link #zeroCounts()}. */
     static SettingRow time(String key, String initial) {
         SettingRow row = new SettingRow(key, Kind.TIME, initial, RawValue::text);
-        return row.as(text -> row.zeroCounts && GoDuration.isZero(text) ? Duration.ZERO : GoDuration.parse(text));
+        return row.as(text -> row.zeroCounts && Durations.isZero(text) ? Duration.ZERO : Durations.parse(text));
     }
 
     static SettingRow onOff(String key, boolean initial) {

@@ -1,7 +1,5 @@
 package dev.hearsay.agent.config;
 
-import dev.hearsay.agent.GoDuration;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
@@ -10,6 +8,8 @@ import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -94,7 +94,7 @@ final class SettingsBuilder {
         if (name.isEmpty() || !(value instanceof Duration time) || time.compareTo(SHORTEST) >= 0) {
             return value;
         }
-        warnings.add("Warning: '" + name + "' is too low. Setting to " + GoDuration.text(SHORTEST));
+        warnings.add("Warning: '" + name + "' is too low. Setting to " + Durations.text(SHORTEST));
         return SHORTEST;
     }
 

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.discovery;
 
-import dev.hearsay.agent.HostPort;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

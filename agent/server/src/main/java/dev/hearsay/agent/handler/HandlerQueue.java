@@ -1,6 +1,6 @@
 package dev.hearsay.agent.handler;
 
-import dev.hearsay.agent.GoDuration;
+import dev.hearsay.node.text.Durations;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -105,7 +105,7 @@ final class HandlerQueue {
         ScriptRun run = new ScriptRun(script, environment(self.get(), event), event.input());
         Duration limit = timeout.get();
         ScriptRun.Ended ended = run.run(
-                limit, SLOW, () -> LOG.warn("Script '{}' slow, execution exceeding {}", script, GoDuration.text(SLOW)));
+                limit, SLOW, () -> LOG.warn("Script '{}' slow, execution exceeding {}", script, Durations.text(SLOW)));
         byte[] output = run.output();
         if (run.outputBytes() > output.length) {
             LOG.warn(
@@ -118,7 +118,7 @@ final class HandlerQueue {
         LOG.debug("Event '{}' script output: {}", event.kind(), text.stripTrailing());
         if (ended.killed()) {
             figures.killed.incrementAndGet();
-            LOG.error("Error invoking script '{}': killed after {}", script, GoDuration.text(limit));
+            LOG.error("Error invoking script '{}': killed after {}", script, Durations.text(limit));
         } else if (ended.exitCode() != 0) {
             figures.failed.incrementAndGet();
             LOG.error("Error invoking script '{}': exit status {}{}", script, ended.exitCode(), lastLine(text));

@@ -1,9 +1,9 @@
 package dev.hearsay.agent.metrics;
 
 import dev.hearsay.agent.DaemonThreads;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.net.host.HostName;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

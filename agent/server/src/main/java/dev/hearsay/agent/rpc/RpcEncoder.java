@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.lean.MsgpackOutput;
 import dev.hearsay.core.Bytes;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.lean.MsgpackOutput;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.membership.IpText;
 import dev.hearsay.wire.Capability;

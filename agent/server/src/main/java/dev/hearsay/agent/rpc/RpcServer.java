@@ -1,8 +1,8 @@
 package dev.hearsay.agent.rpc;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;

@@ -2,8 +2,8 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.text.HostPort;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -1,10 +1,10 @@
 package dev.hearsay.agent.service;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.node.text.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

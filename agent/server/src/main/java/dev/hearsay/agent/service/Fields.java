@@ -2,7 +2,7 @@ package dev.hearsay.agent.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dev.hearsay.agent.GoDuration;
+import dev.hearsay.node.text.Durations;
 import dev.hearsay.node.text.NearestWord;
 import java.time.Duration;
 import java.util.Collection;
@@ -173,7 +173,7 @@ final class Fields {
             return Duration.ofNanos(value.longValue());
         }
         String text = value.asText().strip();
-        return GoDuration.isZero(text) ? Duration.ZERO : at(name, () -> GoDuration.parse(text));
+        return Durations.isZero(text) ? Duration.ZERO : at(name, () -> Durations.parse(text));
     }
 
     List<String> texts(String name) {

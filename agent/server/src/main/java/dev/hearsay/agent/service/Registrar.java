@@ -1,6 +1,5 @@
 package dev.hearsay.agent.service;
 
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.service.SavedServices.Entry;
 import dev.hearsay.agent.service.SavedServices.Report;
 import dev.hearsay.api.service.Check;
@@ -11,6 +10,7 @@ import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -299,8 +299,8 @@ final class Registrar {
         LOG.warn(
                 "Check '{}' asks to deregister its service after {}: it waits for the minimum of {}",
                 CheckDefinition.named(check).id(),
-                GoDuration.text(after),
-                GoDuration.text(minDeregisterAfter));
+                Durations.text(after),
+                Durations.text(minDeregisterAfter));
         return check.withDeregisterAfter(minDeregisterAfter);
     }
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.core.SerfConfig;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;

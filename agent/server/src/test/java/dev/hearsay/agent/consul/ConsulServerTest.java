@@ -3,9 +3,9 @@ package dev.hearsay.agent.consul;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.consul.ConsulSite.Answer;
 import dev.hearsay.api.Codec;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.ArrayList;

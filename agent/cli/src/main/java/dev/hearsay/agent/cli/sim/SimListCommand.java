@@ -1,11 +1,11 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.GoJson;
 import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -64,7 +64,7 @@ final class SimListCommand extends SimTask {
                 "%-" + width + "s  %6d members  %6s  ",
                 scenario.name(),
                 scenario.members().count(),
-                GoDuration.text(scenario.duration()));
+                Durations.text(scenario.duration()));
         // What a scenario is about is told in its first sentence.
         List<String> lines = wrap(scenario.about().replaceFirst("(?s)(?<=[.])\\s.*", ""), WIDTH - head.length());
         out.println(head + lines.get(0));

@@ -2,8 +2,8 @@ package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.cli.Columns;
 import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.GoJson;
 import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.experiment.run.Metric;
 import java.io.PrintStream;
 import java.util.ArrayList;

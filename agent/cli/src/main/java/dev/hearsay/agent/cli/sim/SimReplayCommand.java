@@ -1,6 +1,5 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
 import dev.hearsay.experiment.report.JsonResult;
@@ -10,6 +9,7 @@ import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.run.TraceOptions;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import dev.hearsay.node.text.Durations;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,10 +99,10 @@ final class SimReplayCommand extends ScenarioTask {
         Duration begin = from.isEmpty() ? Duration.ZERO : FlagValues.durationOrZero("-from", from);
         if (end.compareTo(scenario.duration()) > 0) {
             throw UsageException.invalid(
-                    "-until", until, "the scenario ends at " + GoDuration.text(scenario.duration()));
+                    "-until", until, "the scenario ends at " + Durations.text(scenario.duration()));
         }
         if (begin.compareTo(end) >= 0) {
-            throw UsageException.invalid("-from", from, "must be before the end, " + GoDuration.text(end));
+            throw UsageException.invalid("-from", from, "must be before the end, " + Durations.text(end));
         }
         int members = scenario.members().count();
         List<Integer> shown = new ArrayList<>();

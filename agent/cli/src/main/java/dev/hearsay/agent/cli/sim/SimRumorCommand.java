@@ -1,8 +1,8 @@
 package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.GoJson;
 import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.rumor.RumorResult;
 import dev.hearsay.sim.rumor.RumorSpread;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hearsay.agent.GoDuration;
+import dev.hearsay.node.text.Durations;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
 import java.time.Duration;
@@ -136,11 +136,11 @@ public record Request(
 
     Duration waitTime() {
         String text = first("wait");
-        if (text.isEmpty() || GoDuration.isZero(text)) {
+        if (text.isEmpty() || Durations.isZero(text)) {
             return DEFAULT_WAIT;
         }
         try {
-            Duration wait = GoDuration.parse(text);
+            Duration wait = Durations.parse(text);
             return wait.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : wait;
         } catch (IllegalArgumentException e) {
             throw new Refusal(400, "Invalid wait time: " + e.getMessage());

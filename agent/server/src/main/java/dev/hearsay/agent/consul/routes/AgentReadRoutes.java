@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.consul.http.Refusal;
 import dev.hearsay.agent.consul.http.Reply;
@@ -17,6 +16,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.text.HostPort;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

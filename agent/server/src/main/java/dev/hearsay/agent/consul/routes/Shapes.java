@@ -3,12 +3,12 @@ package dev.hearsay.agent.consul.routes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
+import dev.hearsay.node.text.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,12 +1,12 @@
 package dev.hearsay.agent.http.figures;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.text.HostPort;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

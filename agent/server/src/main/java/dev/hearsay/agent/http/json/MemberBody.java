@@ -1,7 +1,7 @@
 package dev.hearsay.agent.http.json;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import java.util.List;
 import java.util.Map;

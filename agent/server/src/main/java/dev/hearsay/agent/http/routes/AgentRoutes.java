@@ -4,7 +4,6 @@ import static io.netty.handler.codec.http.HttpMethod.GET;
 import static io.netty.handler.codec.http.HttpMethod.POST;
 import static io.netty.handler.codec.http.HttpMethod.PUT;
 
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
@@ -16,6 +15,7 @@ import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;

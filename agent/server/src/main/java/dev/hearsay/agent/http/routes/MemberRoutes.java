@@ -4,7 +4,6 @@ import static io.netty.handler.codec.http.HttpMethod.GET;
 import static io.netty.handler.codec.http.HttpMethod.POST;
 
 import com.google.re2j.Pattern;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.http.figures.MemberHistory;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.MemberBody;
@@ -13,6 +12,7 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.QueryFilters;
 import java.io.IOException;
 import java.util.Arrays;

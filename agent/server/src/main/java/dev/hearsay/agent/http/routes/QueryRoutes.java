@@ -2,7 +2,6 @@ package dev.hearsay.agent.http.routes;
 
 import static io.netty.handler.codec.http.HttpMethod.POST;
 
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
@@ -13,6 +12,7 @@ import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.text.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -163,12 +163,12 @@ final class QueryRoutes {
     private static Duration timeout(@Nullable String text) throws Problem {
         Duration timeout;
         try {
-            timeout = text == null ? Duration.ZERO : GoDuration.parse(text);
+            timeout = text == null ? Duration.ZERO : Durations.parse(text);
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("timeout", String.valueOf(e.getMessage()));
         }
         if (timeout.compareTo(LONGEST) > 0) {
-            throw Problem.invalid("timeout", "must be at most " + GoDuration.text(LONGEST));
+            throw Problem.invalid("timeout", "must be at most " + Durations.text(LONGEST));
         }
         return timeout;
     }

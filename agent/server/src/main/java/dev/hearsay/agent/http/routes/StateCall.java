@@ -1,6 +1,5 @@
 package dev.hearsay.agent.http.routes;
 
-import dev.hearsay.agent.GoDuration;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
@@ -18,6 +17,7 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.node.text.Durations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -207,7 +207,7 @@ final class StateCall {
     /** A time to live; zero for good. */
     static Duration timeToLive(@Nullable String text) throws Problem {
         try {
-            return text == null ? Duration.ZERO : GoDuration.parse(text);
+            return text == null ? Duration.ZERO : Durations.parse(text);
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("ttl", String.valueOf(e.getMessage()));
         }

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
-import dev.hearsay.agent.HostPort;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.agent.http.Site;
@@ -15,6 +14,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Config;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.HearsayRuntime;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

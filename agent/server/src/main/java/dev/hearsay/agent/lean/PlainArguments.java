@@ -1,4 +1,4 @@
-package dev.hearsay.agent.cli;
+package dev.hearsay.agent.lean;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -13,20 +13,35 @@ import org.jspecify.annotations.Nullable;
  * <p>Fields are found by name, because reading an annotation generates proxy classes, which is slow too. The field of {@code
  * -rpc-addr} is {@code rpcAddrFlag}, and that of positional arguments is {@code words}. A test checks the names against picocli's model.
  */
-final class PlainArguments {
-    private final ClientCommand command;
+public final class PlainArguments {
+    private final Object command;
     private final List<Assignment> assignments = new ArrayList<>();
+
+    /** An argument that begins with a dash: its name with one dash, and what follows {@code =}, if there is one. */
+    public record Flag(String name, @Nullable String value) {
+        public static Flag of(String arg) {
+            String single = arg.startsWith("--") ? arg.substring(1) : arg;
+            int equals = single.indexOf('=');
+            return equals < 0
+                    ? new Flag(single, null)
+                    : new Flag(single.substring(0, equals), single.substring(equals + 1));
+        }
+    }
 
     private record Assignment(Field field, String value) {}
 
-    private PlainArguments(ClientCommand command) {
+    private PlainArguments(Object command) {
         this.command = command;
     }
 
-    /** Returns whether the command has been filled. If not, it is untouched. */
-    static boolean fill(ClientCommand command, String... args) {
+    /**
+     * Returns whether the command has been filled. If not, it is untouched.
+     *
+     * @param takesPayload whether flags end at the first positional argument
+     */
+    public static boolean fill(Object command, boolean takesPayload, String... args) {
         PlainArguments plain = new PlainArguments(command);
-        if (!plain.read(args)) {
+        if (!plain.read(args, takesPayload)) {
             return false;
         }
         for (Assignment assignment : plain.assignments) {
@@ -35,17 +50,17 @@ final class PlainArguments {
         return true;
     }
 
-    private boolean read(String[] args) {
+    private boolean read(String[] args, boolean takesPayload) {
         boolean flagsEnded = false;
         for (int i = 0; i < args.length; i++) {
             if (flagsEnded || !args[i].startsWith("-")) {
                 if (!take(field("words"), args[i])) {
                     return false;
                 }
-                flagsEnded = command.takesPayload();
+                flagsEnded = takesPayload;
                 continue;
             }
-            GoFlags.Flag flag = GoFlags.Flag.of(args[i]);
+            Flag flag = Flag.of(args[i]);
             Field field = field(fieldName(flag.name()));
             if (field == null) {
                 return false;
@@ -72,8 +87,8 @@ final class PlainArguments {
         return true;
     }
 
-    /** The name that this flag's field has; empty if no flag can be spelled so. */
-    static String fieldName(String flag) {
+    /** Returns the name of a flag's field; empty if no flag has this spelling. */
+    public static String fieldName(String flag) {
         StringBuilder name = new StringBuilder();
         for (String part : flag.substring(1).split("-", -1)) {
             if (part.isEmpty()
@@ -89,7 +104,7 @@ final class PlainArguments {
     }
 
     private @Nullable Field field(String name) {
-        for (Class<?> type = command.getClass(); type != CliCommand.class; type = type.getSuperclass()) {
+        for (Class<?> type = command.getClass(); type != Object.class; type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
                 if (field.getName().equals(name)) {
                     return field;

@@ -1,4 +1,4 @@
-package dev.hearsay.agent.rpc;
+package dev.hearsay.agent.lean;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 

@@ -1,4 +1,4 @@
-package dev.hearsay.agent.cli;
+package dev.hearsay.agent.lean;
 
 import dev.hearsay.agent.PlainText;
 import java.util.Collection;
@@ -11,19 +11,19 @@ import java.util.Map;
  */
 public final class GoJson {
     /** Prints as null. */
-    static final Object NULL = new Object();
+    public static final Object NULL = new Object();
 
     private GoJson() {}
 
-    /** That value as text of several lines. */
+    /** Returns the value as indented JSON. */
     public static String show(Object value) {
         StringBuilder out = new StringBuilder();
         write(out, value, "\n");
         return out.toString();
     }
 
-    /** In one line, for lines that each are JSON. */
-    static String line(Map<String, ?> map) {
+    /** Returns the map as one line of JSON. */
+    public static String line(Map<String, ?> map) {
         // A line feed in a text is escaped, so each one here is layout.
         return show(map).replaceAll(",\n *", ", ").replaceAll("\n *", "");
     }

@@ -1,4 +1,4 @@
-package dev.hearsay.agent.rpc;
+package dev.hearsay.agent.lean;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,7 +10,7 @@ import org.msgpack.core.MessagePack.Code;
  * Writes msgpack to a stream, byte for byte as the library's {@code MessagePacker} does. That class looks for a class of Android's when
  * it is loaded, which has the JVM index the whole jar: a fifth of a client command's time. Not thread-safe.
  */
-final class MsgpackOutput {
+public final class MsgpackOutput {
     /** A long reply leaves in pieces: the client reads while the agent writes, and the agent's heap stays small. */
     private static final int PIECE_BYTES = 32 << 10;
 
@@ -18,23 +18,23 @@ final class MsgpackOutput {
     private byte[] bytes = new byte[256];
     private int size;
 
-    MsgpackOutput(OutputStream out) {
+    public MsgpackOutput(OutputStream out) {
         this.out = out;
     }
 
-    void packNil() {
+    public void packNil() {
         put(Code.NIL, 0, 0);
     }
 
-    void packBoolean(boolean value) {
+    public void packBoolean(boolean value) {
         put(value ? Code.TRUE : Code.FALSE, 0, 0);
     }
 
-    void packDouble(double value) {
+    public void packDouble(double value) {
         put(Code.FLOAT64, Double.doubleToRawLongBits(value), Long.BYTES);
     }
 
-    void packLong(long value) {
+    public void packLong(long value) {
         if (value >= -32 && value < 128) {
             put((int) value, 0, 0);
         } else if (value > 0) {
@@ -44,7 +44,7 @@ final class MsgpackOutput {
         }
     }
 
-    void packString(String text) {
+    public void packString(String text) {
         byte[] utf8 = text.getBytes(StandardCharsets.UTF_8);
         if (utf8.length < 32) {
             put(Code.FIXSTR_PREFIX + utf8.length, 0, 0);
@@ -55,33 +55,33 @@ final class MsgpackOutput {
     }
 
     /** Writes the key of a map's entry. Its value follows. */
-    MsgpackOutput key(String name) {
+    public MsgpackOutput key(String name) {
         packString(name);
         return this;
     }
 
-    void packBinary(byte[] value) {
+    public void packBinary(byte[] value) {
         putShortest(Code.BIN8, 1, value.length);
         append(value);
     }
 
-    void packArrayHeader(int items) {
+    public void packArrayHeader(int items) {
         putCount(Code.FIXARRAY_PREFIX, Code.ARRAY16, items);
     }
 
-    void packMapHeader(int entries) {
+    public void packMapHeader(int entries) {
         putCount(Code.FIXMAP_PREFIX, Code.MAP16, entries);
     }
 
     /** Passes on what was packed, if it fills a piece. */
-    void flushIfFull() throws IOException {
+    public void flushIfFull() throws IOException {
         if (size >= PIECE_BYTES) {
             flush();
         }
     }
 
     /** Passes on what was packed. */
-    void flush() throws IOException {
+    public void flush() throws IOException {
         out.write(bytes, 0, size);
         size = 0;
     }

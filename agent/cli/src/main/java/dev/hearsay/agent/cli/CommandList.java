@@ -1,0 +1,165 @@
+package dev.hearsay.agent.cli;
+
+import dev.hearsay.agent.cli.sim.SimCommand;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The list of commands. It is code, because a table of classes or lambdas would load all of them at every start. A walk down
+ * the list stops at the wanted command. A walk that wants none collects the names and the help text.
+ */
+final class CommandList {
+    private final String wanted;
+    private final List<String> names = new ArrayList<>();
+    private final StringBuilder help = new StringBuilder();
+
+    private CommandList(String wanted) {
+        this.wanted = wanted;
+    }
+
+    /** Returns the command of this name, or null. */
+    static @Nullable Callable<Integer> find(String name, PrintStream out, PrintStream err) {
+        return new CommandList(name).walk(out, err);
+    }
+
+    /** Returns the names of the commands that the help lists. */
+    static List<String> names() {
+        return all().names;
+    }
+
+    static String usage() {
+        return """
+                Usage: hearsay [--version] [--help] <command> [<args>]
+
+                Finds other processes by gossip, and tells which of them are alive. Commands and flags are Serf's, but for
+                those about requests, topics, services and what all members share.
+                %s
+                "hearsay <command> --help" explains a command.
+                """.formatted(all().help);
+    }
+
+    private static CommandList all() {
+        CommandList list = new CommandList("");
+        list.walk(System.out, System.err);
+        return list;
+    }
+
+    private @Nullable Callable<Integer> walk(PrintStream out, PrintStream err) {
+        group("To see it work:");
+        if (is("demo", "Starts five agents, kills one, and shows how the others notice")) {
+            return new DemoCommand(out, err);
+        }
+        group("To understand it:");
+        if (is("lab", "Opens a tour of gossip, and a lab to play with, in the browser")) {
+            return new LabCommand(out, err);
+        }
+        group("To try it out in the simulator:");
+        if (is("sim", "Runs scenarios in virtual time: a lost rack, a bad network, ten thousand members")) {
+            return new SimCommand(out, err);
+        }
+        group("To run it:");
+        if (is("agent", "Runs an agent: one member of a cluster")) {
+            return new AgentCommand(out, err);
+        }
+        if (is("validate", "Checks an agent's configuration files")) {
+            return new ValidateCommand(out, err);
+        }
+        if (is("members", "Lists the members of the cluster")) {
+            return new MembersCommand(out, err);
+        }
+        if (is("join", "Tells the agent to join a cluster")) {
+            return new JoinCommand(out, err);
+        }
+        if (is("leave", "Has the agent leave the cluster and stop")) {
+            return new LeaveCommand(out, err);
+        }
+        if (is("force-leave", "Has a failed member regarded as left")) {
+            return new ForceLeaveCommand(out, err);
+        }
+        group("To talk to its members:");
+        if (is("event", "Tells all members that something happened")) {
+            return new EventCommand(out, err);
+        }
+        if (is("query", "Asks the members something, and shows their answers")) {
+            return new QueryCommand(out, err);
+        }
+        if (is("request", "Asks one member, and prints its reply")) {
+            return new RequestCommand(out, err);
+        }
+        if (is("topic", "Follows a topic, or publishes to it")) {
+            return new TopicCommand(out, err);
+        }
+        if (is("tags", "Changes what the agent says about itself")) {
+            return new TagsCommand(out, err);
+        }
+        group("To find services and owners:");
+        if (is("services", "Lists, registers and watches services, and shows their health")) {
+            return new ServicesCommand(out, err);
+        }
+        if (is("partitions", "Shows who owns which partitions and keys")) {
+            return new PartitionsCommand(out, err);
+        }
+        group("To share with them:");
+        if (is("state", "Shows what all members share, and changes what this one tells of itself")) {
+            return new StateCommand(out, err);
+        }
+        if (is("map", "Reads and changes a map")) {
+            return new MapCommand(out, err);
+        }
+        if (is("set", "Reads and changes a set")) {
+            return new SetCommand(out, err);
+        }
+        if (is("counter", "Reads and changes a counter")) {
+            return new CounterCommand(out, err);
+        }
+        if (is("register", "Reads and changes a register")) {
+            return new RegisterCommand(out, err);
+        }
+        group("To see how it is:");
+        if (is("monitor", "Shows the log and the events of the agent as they occur")) {
+            return new MonitorCommand(out, err);
+        }
+        if (is("info", "Shows figures about the agent")) {
+            return new InfoCommand(out, err);
+        }
+        if (is("reachability", "Tests whether all members can be reached")) {
+            return new ReachabilityCommand(out, err);
+        }
+        if (is("rtt", "Estimates the round trip between two members")) {
+            return new RttCommand(out, err);
+        }
+        group("Keys:");
+        if (is("keygen", "Makes an encryption key")) {
+            return new KeygenCommand(out, err);
+        }
+        if (is("keys", "Changes the encryption keys of all members")) {
+            return new KeysCommand(out, err);
+        }
+        group("Else:");
+        if (is("completion", "Prints a script for the shell, so that Tab completes commands and flags")) {
+            return new CompletionCommand(out, err, new Cli(out, err));
+        }
+        if (is("version", "Prints the version")) {
+            return new VersionCommand(out, err);
+        }
+        // Only the start script calls this one.
+        return wanted.equals("warm-up") ? new WarmUpCommand(out) : null;
+    }
+
+    private void group(String heading) {
+        help.append('\n').append(heading).append('\n');
+    }
+
+    private boolean is(String name, String summary) {
+        names.add(name);
+        help.append("    ")
+                .append(name)
+                .append(" ".repeat(16 - name.length()))
+                .append(summary)
+                .append('\n');
+        return name.equals(wanted);
+    }
+}
