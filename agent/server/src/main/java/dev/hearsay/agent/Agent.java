@@ -35,16 +35,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One agent from start to exit: starts the node and what belongs to it, joins, waits for a reason to end ({@link Lifecycle}),
- * and closes everything in the opposite order. Used once, by one thread; the reasons come from others.
+ * Runs one agent from start to exit. It starts the node and its interfaces, joins, waits until {@link Lifecycle} has a reason to
+ * stop, and closes everything in reverse order. Used once, by one thread.
  */
 public final class Agent {
     private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
-    /** Those of the start. */
+    /** The settings as they were at the start. */
     private final AgentSettings settings;
 
-    /** Those in force: a reload changes some. */
+    /** The settings in force, which a reload can change. */
     private final CurrentSettings current;
 
     private final ConfigSource source;
@@ -52,16 +52,15 @@ public final class Agent {
     private final PrintStream err;
     private final LogRing ring = new LogRing();
     private final Lifecycle lifecycle;
-    /** What has been started, the last first. */
+    /** The running parts, the newest first. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private volatile @Nullable DnsServer dnsServer;
 
     /**
-     * An agent that has not started.
+     * Prepares an agent without starting it.
      *
-     * @param settings what it was told
-     * @param source whence, for when it is to read that again
+     * @param source where the settings came from; a reload reads it again
      */
     public Agent(AgentSettings settings, ConfigSource source, PrintStream out, PrintStream err) {
         this.settings = settings;
@@ -80,7 +79,7 @@ public final class Agent {
         settings.warnings().forEach(warning -> out.println("==> " + warning));
         out.println("==> Starting Hearsay agent...");
         try {
-            return runUntilTheEnd();
+            return startAndWait();
         } catch (HearsayException | IllegalArgumentException e) {
             err.println("==> Failed to start the Hearsay agent: " + PlainText.block(String.valueOf(e.getMessage())));
             return 1;
@@ -89,7 +88,7 @@ public final class Agent {
         }
     }
 
-    private int runUntilTheEnd() {
+    private int startAndWait() {
         startSyslog();
         List<String> remembered = Joining.remembered(settings);
         AgentCluster cluster = NodeStart.start(settings);
@@ -130,7 +129,7 @@ public final class Agent {
         return lifecycle.end(cluster, settings.time(Setting.BROADCAST_TIMEOUT));
     }
 
-    /** The least that the console and syslog show. */
+    /** Returns the lowest level that the console and syslog show. */
     private LogLevel level() {
         return current.get().value(Setting.LOG_LEVEL, LogLevel.class);
     }
@@ -152,13 +151,13 @@ public final class Agent {
     private void listen(Cluster cluster) {
         LOG.info("Hearsay agent starting");
         CatchUp.listen(cluster, new MemberLog());
-        cluster.listen(this::heed);
+        cluster.listen(this::stopIfNameLost);
         var unused = cluster.closed()
                 .whenComplete((ok, broken) ->
                         lifecycle.failed("The node has stopped" + (broken == null ? "" : ": " + broken.getMessage())));
     }
 
-    private void heed(MemberEvent event) {
+    private void stopIfNameLost(MemberEvent event) {
         if (event.kind() == MemberEvent.Kind.NAME_LOST) {
             lifecycle.nameLost("The name '" + event.member().name() + "' belongs to " + event.by()
                     + ", most members say. Choose another with -node");
@@ -168,8 +167,9 @@ public final class Agent {
     private EventHandlers startHandlers(AgentCluster cluster) {
         List<HandlerSpec> scripts = settings.list(Setting.EVENT_HANDLER);
         if (!scripts.isEmpty() && ProcessHandle.current().pid() == 1) {
-            LOG.warn("This is the first process of its container: what event handlers leave in the background stays as "
-                    + "zombies when it has ended. Start the agent under an init, as with 'docker run --init'");
+            LOG.warn(
+                    "The agent is its container's first process, so background processes of event handlers will remain as "
+                            + "zombies. Start the agent under an init, as with 'docker run --init'");
         }
         EventHandlers handlers = EventHandlers.start(cluster, scripts, settings.time(Setting.HANDLER_TIMEOUT));
         started.push(handlers);
@@ -236,7 +236,7 @@ public final class Agent {
         }
     }
 
-    /** From now on, until the end. */
+    /** Streams the log to the console until the agent exits. */
     private void showLog() {
         out.println();
         out.println("==> Log data will now stream in as it occurs:");
@@ -275,7 +275,7 @@ public final class Agent {
         try {
             part.close();
         } catch (Exception e) {
-            LOG.warn("closing {}", part.getClass().getSimpleName(), e);
+            LOG.warn("Failed to close {}", part.getClass().getSimpleName(), e);
         }
     }
 }

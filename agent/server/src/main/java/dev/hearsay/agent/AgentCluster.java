@@ -39,8 +39,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node as those see it who command the agent: a node that keeps its tags and services for the next start. They are written once they
- * are in effect; if that fails, they stay in effect, and whoever changed them is told.
+ * The cluster that RPC, HTTP and handlers work with. It forwards to the node, and saves tags and services for the next start. A
+ * change takes effect first and is saved afterwards. If saving fails, the change stays in effect and the caller gets the error.
  */
 final class AgentCluster implements Cluster {
     private final NodeCluster<?> node;
@@ -230,7 +230,7 @@ final class AgentCluster implements Cluster {
         return node.stats();
     }
 
-    /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
+    /** Returns the values that {@link #stats} prints, each a {@code Long}, a {@code Boolean} or a word. */
     Map<String, Object> figures() {
         return node.figures();
     }

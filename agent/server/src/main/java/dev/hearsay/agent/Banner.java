@@ -10,7 +10,7 @@ import dev.hearsay.node.text.HostPort;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
 
-/** What an agent says of itself once it runs, in Serf's layout. */
+/** Prints the summary that an agent shows once it runs, in Serf's layout. */
 final class Banner {
     private Banner() {}
 
@@ -49,7 +49,7 @@ final class Banner {
         row(out, name, listening(at));
     }
 
-    /** Every address of the machine is what one writes for it, not the zeros of IPv6 that Java makes of that. */
+    /** Formats a listening address. The wildcard is shown as users write it, not as Java's IPv6 zeros. */
     private static String listening(InetSocketAddress at) {
         return "'"
                 + (at.getAddress().isAnyLocalAddress()

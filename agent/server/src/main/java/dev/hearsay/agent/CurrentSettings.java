@@ -2,7 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.AgentSettings;
 
-/** The settings in force: those of the start, as far as a reload has not changed them. Thread-safe. */
+/** The settings in force: those from the start, with the changes of each reload. Thread-safe. */
 final class CurrentSettings {
     private volatile AgentSettings settings;
 
@@ -14,7 +14,7 @@ final class CurrentSettings {
         return settings;
     }
 
-    /** Takes over what a running agent can change. */
+    /** Adopts the values that can change while the agent runs. */
     void reload(AgentSettings read) {
         settings = settings.reloaded(read);
     }

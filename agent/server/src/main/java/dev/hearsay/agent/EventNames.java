@@ -4,7 +4,7 @@ import dev.hearsay.api.MemberEvent;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What events are called in filters, of streams as of handlers: in Serf's words, and in ours where Serf has no such event. */
+/** The names of events in the filters of streams and handlers. They are Serf's, where Serf has the event. */
 public final class EventNames {
     /** A user event. */
     public static final String USER = "user";
@@ -12,16 +12,16 @@ public final class EventNames {
     /** A query. */
     public static final String QUERY = "query";
 
-    /** Those that only Hearsay has. */
+    /** The events that only Hearsay has. */
     public static final Set<String> OWN =
             Set.of(of(MemberEvent.Kind.SUSPECTED), of(MemberEvent.Kind.REFUTED), of(MemberEvent.Kind.DAMPED));
 
-    /** Those that Serf has: what {@code *} stands for. */
+    /** Serf's events, which {@code *} stands for. */
     public static final Set<String> SERF = serf();
 
     private EventNames() {}
 
-    /** The name of a member event; empty if it has none: then no filter lets it pass. */
+    /** Returns the name of a member event. It is empty for a kind that no filter matches. */
     public static String of(MemberEvent.Kind kind) {
         return switch (kind) {
             case JOINED -> "member-join";

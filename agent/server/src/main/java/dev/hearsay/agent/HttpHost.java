@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 /**
  * The agent as its HTTP server sees it.
  *
- * @param settings those of the start
- * @param current those in force
+ * @param settings the settings at the start
+ * @param current the settings in force
  */
 record HttpHost(
         AgentCluster cluster,

@@ -11,11 +11,11 @@ import dev.hearsay.api.Cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where an agent answers HTTP.
+ * The agent's HTTP interfaces. Each is null if it is off.
  *
- * @param all answers everything; null for none
- * @param probes answers probes, without a token; null for none
- * @param consul answers Consul's interface; null for none
+ * @param all the agent's own API and its dashboard
+ * @param probes probes and metrics, without a token
+ * @param consul Consul's API
  */
 record HttpServers(
         @Nullable HttpServer all,
@@ -23,9 +23,9 @@ record HttpServers(
         @Nullable ConsulServer consul) implements AutoCloseable {
 
     /**
-     * Starts those that the settings name.
+     * Starts the interfaces that the settings name.
      *
-     * @throws HearsayException if an address cannot be bound; then none has been started
+     * @throws HearsayException if an address cannot be bound; then none is left running
      */
     static HttpServers start(Cluster cluster, HttpHost host, Reloading reloading) {
         AgentSettings settings = host.settings();
@@ -59,7 +59,7 @@ record HttpServers(
                 reloading::run);
     }
 
-    /** Closes them; whoever probes is told until the last moment that the agent is ending. */
+    /** Closes the probes last, so that they report the shutdown for as long as possible. */
     @Override
     public void close() {
         if (consul != null) {

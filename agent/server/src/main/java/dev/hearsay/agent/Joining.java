@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has a node join whom it was told to: once at the start, and others again and again. */
+/** Joins the configured seeds: {@code -join} once at the start, and {@code -retry-join} repeatedly. */
 final class Joining {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
@@ -24,10 +24,10 @@ final class Joining {
     private final List<String> retrySeeds;
     private final boolean replay;
     private final Lifecycle lifecycle;
-    /** Whether somebody has answered those that are asked again and again. */
+    /** Whether a seed of {@code -retry-join} has answered. */
     private volatile boolean reached;
 
-    /** How often nobody has answered; one round of seeds follows the other. */
+    /** The number of rounds in which no seed answered. */
     private final AtomicInteger failures = new AtomicInteger();
 
     Joining(Cluster cluster, AgentSettings settings, Lifecycle lifecycle) {
@@ -57,7 +57,7 @@ final class Joining {
                         .anyMatch(name -> !name.equals(cluster.self().name()));
     }
 
-    /** Joins those of the start, if there are any. If none answers, the agent ends. */
+    /** Joins the seeds of {@code -join}, if there are any. If none answers, the agent stops. */
     void atStart(PrintStream out) {
         if (seeds.isEmpty()) {
             return;
@@ -72,19 +72,19 @@ final class Joining {
         }
     }
 
-    /** Begins to ask those to be asked again, as long as the agent runs. */
+    /** Starts to ask the seeds of {@code -retry-join}, for as long as the agent runs. */
     void retry() {
         if (retrySeeds.isEmpty()) {
             return;
         }
         try {
-            cluster.seeds(new Seeds(retrySeeds, settings.time(Setting.RETRY_INTERVAL), replay, this::heard));
+            cluster.seeds(new Seeds(retrySeeds, settings.time(Setting.RETRY_INTERVAL), replay, this::onRetried));
         } catch (IllegalArgumentException e) {
             lifecycle.failed("Failed to join: " + e.getMessage());
         }
     }
 
-    /** One attempt. Ends early if the agent ends meanwhile, with a result of nobody. */
+    /** Makes one attempt. If the agent stops meanwhile, returns early with nobody contacted. */
     JoinResult join(List<String> seeds) throws JoinResult.JoinException {
         LOG.info("joining: {} replay: {}", seeds, replay);
         CompletableFuture<JoinResult> attempt = cluster.join(seeds, replay);
@@ -97,7 +97,7 @@ final class Joining {
         return result;
     }
 
-    /** One attempt with those that were found. */
+    /** Makes one attempt with the addresses that discovery found. */
     JoinResult joinFound(List<String> found) throws IOException {
         try {
             return join(found);
@@ -106,8 +106,8 @@ final class Joining {
         }
     }
 
-    /** The seeds have been asked once more. An answer of this agent itself is neither an attempt that failed nor one that did not. */
-    private void heard(JoinResult result) {
+    /** Records a round of retries. An answer from this agent itself counts as neither success nor failure. */
+    private void onRetried(JoinResult result) {
         boolean company = cluster.members().stream()
                         .filter(member -> member.status().live())
                         .count()

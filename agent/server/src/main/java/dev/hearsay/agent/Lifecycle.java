@@ -14,17 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Why and how an agent ends; thread-safe. The first reason counts.
+ * Decides when and how an agent stops. The first reason wins. Thread-safe.
  *
- * <p>Signals and exit codes are Serf's: INT leaves and exits 0, TERM stops without leaving and exits 1; two settings change
- * that. Where a signal does not leave, the code is 1. A second signal while the agent leaves ends it at once with 1. {@code
- * leave} over RPC exits 0.
+ * <p>Signals and exit codes are Serf's: INT leaves the cluster and exits with 0, TERM stops without leaving and exits with 1. Two
+ * settings change which signal leaves. A second signal during a leave exits at once with 1. {@code leave} over RPC exits with 0.
  *
- * <p>Unlike Serf's, an agent that stops without leaving says that it will be back ({@link Cluster#announceRestart}): as a rule
- * it is being restarted, and has not failed.
+ * <p>An agent that stops without leaving is usually being restarted. So, unlike Serf's, it announces that it will be back
+ * ({@link Cluster#announceRestart}).
  *
- * <p>After a signal the agent may go on for a while, so that load balancers notice that it is {@linkplain #ending not ready} any
- * more. Whatever happens next ends that: another signal, or {@code leave}.
+ * <p>After a signal, the agent can drain: it keeps running but is {@linkplain #ending not ready}, so that load balancers notice.
+ * Another signal or a {@code leave} cuts that short.
  */
 final class Lifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
@@ -38,17 +37,17 @@ final class Lifecycle {
 
     /** How an agent ends. */
     private enum Way {
-        /** Says goodbye first; 0. */
+        /** Leaves the cluster, and exits with 0. */
         LEAVING,
-        /** Has said goodbye; 0. */
+        /** Has already left, and exits with 0. */
         LEFT,
-        /** Says that it will be back; 1. */
+        /** Announces a restart, and exits with 1. */
         STOPPED,
-        /** Without a word, because something went wrong; 1. */
+        /** Tells no other member, and exits with 1. */
         FAILED
     }
 
-    /** A way, a line for the operator, and how long to go on before. */
+    /** How to stop, what to tell the operator, and how long to drain first. */
     private record Reason(Way way, String line, Duration drain) {
         Reason(Way way, String line) {
             this(way, line, Duration.ZERO);
@@ -61,12 +60,12 @@ final class Lifecycle {
         this.err = err;
     }
 
-    /** SIGINT. */
+    /** Handles SIGINT. */
     void interrupted() {
         signal("interrupt", !settings.get().on(Setting.SKIP_LEAVE_ON_INTERRUPT));
     }
 
-    /** SIGTERM. */
+    /** Handles SIGTERM. */
     void terminated() {
         signal("terminated", settings.get().on(Setting.LEAVE_ON_TERMINATE));
     }
@@ -85,40 +84,40 @@ final class Lifecycle {
         }
     }
 
-    /** The node has left, as a command wanted. */
+    /** Stops the agent after a {@code leave} command has completed. */
     void left() {
         end(Way.LEFT, "");
     }
 
-    /** Nobody needs the agent any more. */
+    /** Stops an agent that is no longer needed. */
     void stopped(String line) {
         end(Way.STOPPED, line);
     }
 
-    /** It cannot go on. */
+    /** Stops an agent that cannot continue. */
     void failed(String line) {
         end(Way.FAILED, line);
     }
 
-    /** Most members say that this node's name is somebody else's. */
+    /** Stops the agent because it lost the vote on its name, unless a setting forbids that. */
     void nameLost(String line) {
         if (!settings.get().on(Setting.DISABLE_NAME_RESOLUTION)) {
             failed(line);
         }
     }
 
-    /** Whether there is a reason to end. */
+    /** Returns whether the agent is stopping. */
     boolean ending() {
         return stop.isDone();
     }
 
-    /** Waits for the future or for a reason to end; returns whether the future is done. It must not fail. */
+    /** Waits until the future completes or the agent is stopping, and returns whether the future is done. */
     boolean await(CompletableFuture<?> future) {
         CompletableFuture.anyOf(future.handle((ok, error) -> ok), stop).join();
         return future.isDone();
     }
 
-    /** Waits so long, unless the agent ends. */
+    /** Sleeps for this time, or until the agent is stopping. */
     void pause(Duration time) {
         try {
             stop.get(time.toNanos(), TimeUnit.NANOSECONDS);
@@ -132,9 +131,9 @@ final class Lifecycle {
     }
 
     /**
-     * Waits for the reason to end, and ends the node accordingly; {@link Cluster#close} is the caller's.
+     * Waits for a reason to stop, and then leaves or announces a restart. The caller closes the cluster.
      *
-     * @param leaveTimeout bound on each of the two steps of leaving, and on saying that the agent will be back
+     * @param leaveTimeout the limit for each of the two steps of a leave, and for the announcement
      * @return the exit code
      */
     int end(Cluster cluster, Duration leaveTimeout) {
@@ -170,14 +169,14 @@ final class Lifecycle {
         if (within.isZero()) {
             return;
         }
-        LOG.info("telling the others that this agent will be back within {}", Durations.text(within));
+        LOG.info("Announcing that this agent will be back within {}", Durations.text(within));
         try {
             awaitDeparture(cluster, cluster.announceRestart(within), bound);
         } catch (ExecutionException e) {
             Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
-            LOG.warn("the others will call this agent failed: {}", reason.getMessage());
+            LOG.warn("Failed to announce the restart, so other members will see a failure: {}", reason.getMessage());
         } catch (TimeoutException e) {
-            LOG.warn("not all may have heard that this agent will be back");
+            LOG.warn("The announcement of the restart timed out, so some members may see a failure");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says that an agent cannot listen somewhere, why, and what to do. */
+/** Reports an address that cannot be bound, with the reason and advice. */
 final class ListenFailure {
     private static final Logger LOG = LoggerFactory.getLogger(ListenFailure.class);
 
@@ -53,10 +53,10 @@ final class ListenFailure {
     }
 
     /**
-     * The end of a start.
+     * Returns the exception that ends the start.
      *
-     * @param what is to listen, as {@code HTTP}
-     * @param advice what to do, one sentence
+     * @param what the listener's name, such as {@code HTTP}
+     * @param advice what to do, in one sentence
      */
     static HearsayException of(String what, InetSocketAddress at, IOException cause, String advice) {
         return new HearsayException(

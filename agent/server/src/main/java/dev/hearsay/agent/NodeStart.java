@@ -13,14 +13,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Starts the node that an agent is to hold. */
+/** Starts an agent's node from its settings. */
 final class NodeStart {
     private NodeStart() {}
 
     /**
-     * Starts it, without its {@linkplain AgentCluster#startServices services}.
+     * Starts the node, without its {@linkplain AgentCluster#startServices services}.
      *
-     * @throws HearsayException if an address cannot be bound, and for what else {@link Hearsay.Builder#start} throws
+     * @throws HearsayException if an address cannot be bound, or {@link Hearsay.Builder#start} fails otherwise
      */
     static AgentCluster start(AgentSettings settings) {
         if (settings.has(Setting.DATA_DIR)) {

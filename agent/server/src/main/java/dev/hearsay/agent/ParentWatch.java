@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends an agent whose parent is gone: it holds the other end of standard input as long as it lives. */
+/** Stops an agent when its parent process exits. The parent holds the other end of standard input, so the input ends with it. */
 final class ParentWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ParentWatch.class);
 

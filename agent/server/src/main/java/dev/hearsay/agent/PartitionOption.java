@@ -16,12 +16,12 @@ public enum PartitionOption {
     WEIGHT_TAG,
     KEY_HASH;
 
-    /** Its name in a URL. */
+    /** Returns its name in a URL. */
     public String parameter() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Its name on the command line. */
+    /** Returns its name on the command line. */
     public String flag() {
         return "-" + parameter().replace('_', '-');
     }

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has a running agent read its configuration again and take over what can change while it runs, as the table of {@link Setting}
- * says. Everything else keeps its value until the next start. If anything in a file is wrong, nothing changes.
+ * Reloads the configuration of a running agent. {@link Setting} marks the values that can change, and all others keep theirs until
+ * the next start. If any file has a mistake, nothing changes.
  */
 final class Reloading {
     private static final Logger LOG = LoggerFactory.getLogger(Reloading.class);
@@ -34,7 +34,7 @@ final class Reloading {
         this.current = current;
     }
 
-    /** Reads and takes over; one call at a time. Logs what it did, and returns the mistakes and refusals. */
+    /** Reloads, logs the changes, and returns the mistakes and refusals. */
     synchronized List<String> run() {
         LOG.info("Reloading configuration...");
         AgentSettings read;

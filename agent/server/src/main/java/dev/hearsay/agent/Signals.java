@@ -7,24 +7,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hears signals: INT and TERM end an agent, HUP has it read its configuration again, USR1 has it log its figures.
+ * Installs signal handlers. INT and TERM stop an agent, HUP reloads its configuration, and USR1 logs its counters.
  *
- * <p>{@code sun.misc.Signal} is the only way in Java to tell them apart; a shutdown hook cannot, and cannot choose the exit
- * code. It is reached by reflection because the compiler warns of each mention and cannot be told not to. Where the JVM does
- * not allow it ({@code -Xrs}, or a JVM without it), a signal simply ends the process.
+ * <p>Only {@code sun.misc.Signal} tells signals apart: a shutdown hook can neither do that nor choose the exit code. It is called
+ * by reflection, because the compiler's warning about it cannot be suppressed. If the JVM lacks it or runs with {@code -Xrs}, a
+ * signal simply ends the process.
  */
 public final class Signals {
     private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
 
     private Signals() {}
 
-    /** From now on calls back with "interrupt" for INT and "terminated" for TERM, on a thread of the JVM. */
+    /** Calls the handler with "interrupt" for INT and "terminated" for TERM, on a thread of the JVM. */
     public static void listen(Consumer<String> handler) {
         on("INT", () -> handler.accept("interrupt"));
         on("TERM", () -> handler.accept("terminated"));
     }
 
-    /** From now on does that for each signal of the name, as {@code INT}, on a thread of the JVM. */
+    /** Runs the action for each signal of this name, such as {@code INT}, on a thread of the JVM. */
     public static void on(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");

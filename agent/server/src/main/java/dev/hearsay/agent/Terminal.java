@@ -1,15 +1,15 @@
 package dev.hearsay.agent;
 
-/** Whether somebody looks at what is printed. Only the start script can tell: Java cannot ask for one stream alone. */
+/** Tells whether output goes to a terminal. The start script finds that out, because Java cannot test a single stream. */
 public final class Terminal {
     private Terminal() {}
 
-    /** Whether standard output is a terminal that can move its cursor. */
+    /** Returns whether standard output is a terminal that can move its cursor. */
     public static boolean out() {
         return able("hearsay.terminal");
     }
 
-    /** Whether standard error is one. */
+    /** Returns whether standard error is such a terminal. */
     public static boolean err() {
         return able("hearsay.terminal.err");
     }
@@ -18,7 +18,7 @@ public final class Terminal {
         return Boolean.getBoolean(property) && !"dumb".equals(System.getenv("TERM"));
     }
 
-    /** Whether to colour what goes to standard output; {@code NO_COLOR} switches colours off (no-color.org). */
+    /** Returns whether to colour standard output. {@code NO_COLOR} turns colours off (no-color.org). */
     public static boolean colours() {
         String no = System.getenv("NO_COLOR");
         return out() && (no == null || no.isEmpty());

@@ -5,17 +5,16 @@ import dev.hearsay.node.text.HostPort;
 import java.util.Map;
 
 /**
- * How values are read that have no type of their own, in flags as in files. An exception's message is the rule that the text
- * breaks; where the text stands, the caller knows. So do {@link HostPort}, {@link Durations} and
- * {@link dev.hearsay.agent.log.LogLevel}.
+ * Parses simple values of flags and files. An exception's message is the rule that the text breaks, and the caller adds where the
+ * text came from. {@link HostPort}, {@link Durations} and {@link dev.hearsay.agent.log.LogLevel} follow the same convention.
  */
 public final class ValueParser {
     private ValueParser() {}
 
     /**
-     * A whole number within a range, both ends included.
+     * Parses a whole number within a range, both ends included.
      *
-     * @throws IllegalArgumentException if it is none; the message is the rule
+     * @throws IllegalArgumentException with the rule, for any other text
      */
     public static long number(String text, long least, long most) {
         if (!text.matches("-?[0-9]{1,18}") || Long.parseLong(text) < least || Long.parseLong(text) > most) {
@@ -25,9 +24,9 @@ public final class ValueParser {
     }
 
     /**
-     * {@code key=value}; the key is not empty.
+     * Parses {@code key=value}, where the key is not empty.
      *
-     * @throws IllegalArgumentException if it is no such pair; the message is the rule
+     * @throws IllegalArgumentException with the rule, for any other text
      */
     public static Map.Entry<String, String> pair(String text) {
         int equals = text.indexOf('=');

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Properties;
 
-/** Which release this is. */
+/** The version of this build. */
 public final class Version {
     private Version() {}
 
-    /** This build's version; "unknown" if it does not say. */
+    /** Returns the version, or "unknown" if the build recorded none. */
     public static String text() {
         try (InputStream in = Version.class.getResourceAsStream("/dev/hearsay/agent/version.properties")) {
             Properties properties = new Properties();

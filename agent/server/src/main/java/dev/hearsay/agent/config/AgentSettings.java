@@ -20,12 +20,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What an agent was told, checked: a value for each {@link Setting} that has one. Where settings depend on each other, on this
- * machine or on a file, the value is what came of that: {@link Setting#BIND} the address of the interface, {@link Setting#TAGS}
- * those of the tags file, {@link Setting#HTTP_TOKEN} the token in its file. Immutable.
+ * An agent's validated settings. Some values are derived from other settings, this machine or a file: {@link Setting#BIND} holds
+ * the interface's address, {@link Setting#TAGS} the tags file's tags, and {@link Setting#HTTP_TOKEN} the token file's token.
+ * Immutable.
  */
 public final class AgentSettings {
-    /** What a network between sites has to spare, in bytes per second: 8 Mbit/s. */
+    /** The bytes per second that shared state may use between sites: 8 Mbit/s. A guess. */
     private static final long WAN_STATE_RATE = 1 << 20;
 
     private final Map<Setting, Object> values;
@@ -39,8 +39,8 @@ public final class AgentSettings {
     }
 
     /**
-     * These, with the values of the others where a running agent takes over others. HTTP is still answered where it was: if the others turn it off,
-     * or move it to loopback, they may have no token, and the old one goes on protecting it.
+     * Returns these settings with the reloadable values of the others. HTTP keeps its address during a reload. So if the others
+     * turn HTTP off or move it to loopback and have no token, the old token stays.
      */
     public AgentSettings reloaded(AgentSettings others) {
         Map<Setting, Object> changed = new EnumMap<>(values);
@@ -60,29 +60,29 @@ public final class AgentSettings {
         return new AgentSettings(changed, written, warnings);
     }
 
-    /** The addresses in use that {@link Setting#HTTP_TOKEN} protects. */
+    /** Returns the addresses in use that {@link Setting#HTTP_TOKEN} protects. */
     List<Setting> httpListeners() {
         return Stream.of(Setting.HTTP_ADDR, Setting.CONSUL_ADDR)
                 .filter(this::has)
                 .toList();
     }
 
-    /** What was put right, for the operator, one line each. */
+    /** Returns the warnings for the operator, one line each. */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** Whether it has a value: somebody gave it one, or there is a default, and it is not {@code off}. */
+    /** Returns whether the setting has a value, given or by default, other than {@code off}. */
     public boolean has(Setting setting) {
         return values.containsKey(setting);
     }
 
-    /** Whether no file, flag or variable named the setting at the start. */
+    /** Returns whether no file, flag or variable named the setting at the start. */
     public boolean isDefault(Setting setting) {
         return !written.contains(setting);
     }
 
-    /** The value of a setting that has one. */
+    /** Returns the value of a setting, which must have one. */
     public <T> T value(Setting setting, Class<T> type) {
         Object value = values.get(setting);
         if (value == null) {
@@ -91,59 +91,53 @@ public final class AgentSettings {
         return type.cast(value);
     }
 
-    /** A text; empty for none. */
+    /** Returns a text; empty for none. */
     public String text(Setting setting) {
         return has(setting) ? value(setting, String.class) : "";
     }
 
-    /** A switch. */
     public boolean on(Setting setting) {
         return value(setting, Boolean.class);
     }
 
-    /** A number that fits into 32 bits. */
     public int number(Setting setting) {
         return Math.toIntExact(longNumber(setting));
     }
 
-    /** A number. */
     public long longNumber(Setting setting) {
         return value(setting, Long.class);
     }
 
-    /** A time. */
     public Duration time(Setting setting) {
         return value(setting, Duration.class);
     }
 
-    /** An address; only its port may have been written. */
+    /** Returns an address. Its host is empty if only a port was written. */
     public HostPort address(Setting setting) {
         return value(setting, HostPort.class);
     }
 
-    /** A file. */
     public Path file(Setting setting) {
         return value(setting, Path.class);
     }
 
-    /** A list; empty for none. */
+    /** Returns a list; empty for none. */
     @SuppressWarnings("unchecked") // Its row in the table makes them.
     public <T> List<T> list(Setting setting) {
         return has(setting) ? value(setting, List.class) : List.of();
     }
 
-    /** What this member says of itself. */
     @SuppressWarnings("unchecked")
     public Map<String, String> tags() {
         return has(Setting.TAGS) ? value(Setting.TAGS, Map.class) : Map.of();
     }
 
-    /** The services and checks that the files define. */
+    /** Returns the services and checks that the files define. */
     public ConfiguredServices services() {
         return has(Setting.SERVICES) ? value(Setting.SERVICES, ConfiguredServices.class) : ConfiguredServices.NONE;
     }
 
-    /** Who may register a check that runs a program. */
+    /** Returns who may register a check that runs a program. */
     public ScriptChecks scriptChecks() {
         if (on(Setting.ENABLE_SCRIPT_CHECKS)) {
             return ScriptChecks.ALL;
@@ -151,7 +145,7 @@ public final class AgentSettings {
         return on(Setting.ENABLE_LOCAL_SCRIPT_CHECKS) ? ScriptChecks.LOCAL : ScriptChecks.OFF;
     }
 
-    /** How the node behaves. */
+    /** Returns the settings of the membership protocol. */
     public Config config() {
         ConfigBuilder config = preset().toBuilder()
                 .leaveTimeout(time(Setting.BROADCAST_TIMEOUT))
@@ -190,7 +184,7 @@ public final class AgentSettings {
         return has(Setting.HEARTBEAT_TIMEOUT) ? heartbeats.withTimeout(time(Setting.HEARTBEAT_TIMEOUT)) : heartbeats;
     }
 
-    /** Limits of events and queries. */
+    /** Returns the limits of events and queries. */
     public SerfConfig serf() {
         return SerfConfig.DEFAULTS
                 .withUserEventBytes(number(Setting.USER_EVENT_SIZE_LIMIT))
@@ -199,7 +193,7 @@ public final class AgentSettings {
                 .withCoordinates(!on(Setting.DISABLE_COORDINATES));
     }
 
-    /** What goes around messages: keys, label, compression. */
+    /** Returns the keys, label and compression of messages. */
     public WireConfig wire() {
         WireConfig.Builder wire = new WireConfig.Builder()
                 .verifyIncoming(on(Setting.VERIFY_INCOMING))
@@ -212,7 +206,7 @@ public final class AgentSettings {
                 : wire.build();
     }
 
-    /** How state is shared. One member gets at most half of the rate when it asks, so that others get something, too. */
+    /** Returns the settings of shared state. One member's fetch gets at most half of the rate, so that others are not starved. */
     public StateConfig state() {
         return StateConfig.DEFAULTS.with(state -> {
             state.enabled = on(Setting.STATE);
@@ -232,7 +226,7 @@ public final class AgentSettings {
         });
     }
 
-    /** One of the words of an enum, which have dashes here. */
+    /** Returns the enum constant that the setting names, with dashes for underscores. */
     private <E extends Enum<E>> E word(Setting setting, Class<E> type) {
         return Enum.valueOf(type, text(setting).toUpperCase(Locale.ROOT).replace('-', '_'));
     }

@@ -27,11 +27,11 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Reads one configuration file: JSON as Serf reads it, or the {@link Format} that its name ends in. Whatever is
- * wrong is said with file, line and key. Used once.
+ * Reads one configuration file, in the {@link Format} that its name ends in, or else as JSON. Each mistake is reported with file,
+ * line and key. Used once.
  *
- * <p>As in Serf, keys are the same in either case, the last of several equal ones counts, and what is null, empty or zero says
- * nothing. A key that is neither a setting nor a {@link ConsulKey} is an error.
+ * <p>As in Serf, keys ignore letter case, the last of several equal keys wins, and a null, empty or zero value counts as absent. A
+ * key that is neither a setting nor a {@link ConsulKey} is an error.
  */
 final class ConfigFile {
     /** Longest file. */
@@ -49,7 +49,7 @@ final class ConfigFile {
     private final Map<Setting, RawValue> values = new LinkedHashMap<>();
     /** The values that add up instead of replacing each other. */
     private final List<RawValue> added = new ArrayList<>();
-    /** What stands before the keys of the object being read, as "mdns."; empty for the whole file's. */
+    /** The prefix of the keys being read, such as "mdns."; empty at the top level. */
     private String group = "";
     /** The key being read, for error lines; empty before the first. */
     private String key = "";
@@ -62,7 +62,7 @@ final class ConfigFile {
         this.addresses = addresses;
     }
 
-    /** What the file says, in its order. What is wrong in it goes to the mistakes, and Consul's hosts and ports to the addresses. */
+    /** Returns the file's values in order. Mistakes go to {@code mistakes}, and Consul's hosts and ports to {@code addresses}. */
     static Collection<RawValue> read(Path file, Mistakes mistakes, ConsulAddresses addresses) {
         Format format = Objects.requireNonNullElse(Format.of(file), Format.JSON);
         String cause;
@@ -212,7 +212,7 @@ final class ConfigFile {
         }
     }
 
-    /** Which key was perhaps meant: a flag is sometimes taken for one. */
+    /** Suggests the key that was probably meant. People sometimes write a flag's name instead. */
     private String meant() {
         String flag = "-" + key.replace('_', '-');
         String meant = Stream.of(Setting.values())
@@ -276,7 +276,7 @@ final class ConfigFile {
         }
     }
 
-    /** The value, and not how it is written: YAML has {@code yes} and {@code On} for true, and {@code 0x10} for 16. */
+    /** Returns a value in its plain spelling: YAML has {@code yes} and {@code On} for true, and {@code 0x10} for 16. */
     private String scalar(Kind kind) throws IOException {
         return switch (kind) {
             case SWITCH -> String.valueOf(parser.currentToken() == JsonToken.VALUE_TRUE);
@@ -290,7 +290,7 @@ final class ConfigFile {
         return parser.getText().matches("[-+]?0\\d{1,17}") ? Long.valueOf(parser.getText()) : parser.getNumberValue();
     }
 
-    /** Whether a text stands there. To YAML, {@code off} and {@code no} are false; where a text must be, they are texts. */
+    /** Returns whether the value is a text. YAML reads {@code off} and {@code no} as false, but here they count as texts. */
     private boolean isText() throws IOException {
         JsonToken token = parser.currentToken();
         return token == JsonToken.VALUE_STRING
@@ -313,7 +313,7 @@ final class ConfigFile {
         }
     }
 
-    /** Go's decoder cannot tell an empty value from none; files rely on it. */
+    /** Returns whether a value counts as absent. Go's decoder cannot tell empty from absent, and Serf's files rely on that. */
     private static boolean saysNothing(RawValue value) {
         boolean zeroCounts = value.setting().row().zeroCounts;
         return switch (value.setting().kind()) {
@@ -351,7 +351,7 @@ final class ConfigFile {
     }
 
     private ConfigException malformed(JsonProcessingException e) throws IOException {
-        // JSON's parser looks at the value as soon as it has the key: it may know one more than this object does.
+        // The JSON parser reads a value together with its key, so it may be one key ahead of this object.
         String name = parser.currentName();
         key = name == null ? key : group + name;
         Setting setting = Setting.find(key);
@@ -365,7 +365,7 @@ final class ConfigFile {
                                 : ""));
     }
 
-    /** What the parser complains of, in one line. */
+    /** Returns the parser's complaint in one line. */
     private static String cause(JsonProcessingException e) {
         if (e.getCause() instanceof MarkedYAMLException yaml) {
             // Its message has the problem on the second line, or on the fifth.

@@ -14,10 +14,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Where an agent's settings come from: files, and flags on top. Can be read again, for a reload.
+ * The files and flags that an agent's settings come from. A reload reads them again.
  *
- * <p>Order: the defaults, the environment if a flag asks for it, the files as they are named, the flags. A path that is a directory stands for
- * the files in it that have a {@link Format}, by name. Other files cost a warning.
+ * <p>Later sources win: the defaults, the environment if a flag asks for it, the files in the order given, the flags. A directory
+ * stands for its files that have a {@link Format}, sorted by name. Its other files cause a warning.
  */
 public final class ConfigSource {
     /** What editors, file managers and Kubernetes' volumes leave in a directory. */
@@ -28,10 +28,10 @@ public final class ConfigSource {
     private final Map<String, String> environment;
 
     /**
-     * What a command line says.
+     * Takes the paths and flags of a command line.
      *
      * @param paths files and directories
-     * @param flags the texts behind each flag, in order; for a switch "true" or "false"
+     * @param flags each flag's values in order; "true" or "false" for a switch
      */
     public ConfigSource(List<String> paths, Map<Setting, List<String>> flags) {
         this(paths, flags, System.getenv());
@@ -44,16 +44,16 @@ public final class ConfigSource {
     }
 
     /**
-     * Reads the files and puts everything together.
+     * Reads the files and combines all sources.
      *
-     * @throws ConfigException if a file cannot be read or a setting breaks its rule; it knows of all mistakes that were found
+     * @throws ConfigException with all mistakes, if a file cannot be read or a setting breaks its rule
      */
     public AgentSettings read() throws ConfigException {
         return collect().build();
     }
 
     /**
-     * Reads the same, and says what each setting is, and whence.
+     * Reads all sources, and returns each setting with its value and origin.
      *
      * @throws ConfigException as {@link #read}
      */
@@ -116,7 +116,7 @@ public final class ConfigSource {
                 .toList();
     }
 
-    /** The file, or those in the directory. What else is there goes to {@code skipped}. */
+    /** Returns the file, or the directory's configuration files. Its other files go to {@code skipped}. */
     private static List<Path> files(String text, List<Path> skipped) throws ConfigException {
         Path path;
         try {

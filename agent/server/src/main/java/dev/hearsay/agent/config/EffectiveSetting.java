@@ -8,19 +8,19 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A setting as an agent uses it.
+ * A setting with the value that an agent uses, and its origin.
  *
- * @param name its key in a file, with the tag's name behind it for a tag; its flag if it has no key
- * @param value as one would write it; of a secret only that there is one
- * @param from the file and the line, the flag, or {@code default}
+ * @param name its key, followed by the tag's name for a tag; its flag if it has no key
+ * @param value as a user would write it; hidden for a secret
+ * @param from the file and line, the flag, or {@code default}
  */
 public record EffectiveSetting(String name, String value, String from) {
     private static final String HIDDEN = "(hidden)";
 
     /**
-     * All that have a value, in the order of {@link Setting}; each element of a list by itself.
+     * Lists the settings that have a value, in the order of {@link Setting}, with one row for each element of a list.
      *
-     * @param written what files and flags say, in its order
+     * @param written the values of files and flags, in order
      */
     static List<EffectiveSetting> list(AgentSettings settings, Map<Setting, List<RawValue>> written) {
         Listing listing = new Listing(settings, written, new ArrayList<>());
@@ -65,7 +65,7 @@ public record EffectiveSetting(String name, String value, String from) {
             return all.isEmpty() ? null : all.get(all.size() - 1);
         }
 
-        /** What came of a setting where that may be something else than what was written; null where it is not. */
+        /** Returns the derived value of a setting that can differ from what was written; null for other settings. */
         private @Nullable String settled(Setting setting) {
             return switch (setting) {
                 case BIND -> settings.address(setting).toString();
@@ -87,7 +87,7 @@ public record EffectiveSetting(String name, String value, String from) {
             return Durations.text(Duration.ofNanos(nanos));
         }
 
-        /** The setting that had the last word on this one. */
+        /** Returns the setting that decided this one's value. */
         private Setting decisive(Setting setting) {
             return switch (setting) {
                 case BIND -> last(Setting.IFACE) == null ? setting : Setting.IFACE;

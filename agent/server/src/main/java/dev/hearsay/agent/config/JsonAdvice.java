@@ -3,13 +3,13 @@ package dev.hearsay.agent.config;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What to write instead, where Jackson only says what it did not expect in JSON. */
+/** Adds advice to Jackson's syntax errors, which name only the unexpected token. */
 final class JsonAdvice {
     private static final Pattern UNEXPECTED = Pattern.compile("^Unexpected character \\('(.)'");
 
     private JsonAdvice() {}
 
-    /** The complaint in one line, with advice if the mistake is a common one. */
+    /** Returns the complaint in one line, with advice if the mistake is a common one. */
     static String with(String complaint) {
         String line = complaint.lines().findFirst().orElse("").replaceFirst(" \\(not recognized as one since .*", "");
         Matcher unexpected = UNEXPECTED.matcher(line);

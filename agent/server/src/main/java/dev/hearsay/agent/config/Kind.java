@@ -10,7 +10,7 @@ public enum Kind {
     TIME("time"),
     /** On or off; a flag may stand alone for on. */
     SWITCH("true or false"),
-    /** Texts; a flag is repeated. Those of several files and flags come one after the other. */
+    /** Texts, for which a flag is repeated. The lists of several files and flags are concatenated. */
     LIST("list of texts"),
     /** Texts by name, {@code name=value} as a flag. A later one replaces an earlier one of the same name. */
     PAIRS("texts by name"),
@@ -23,7 +23,7 @@ public enum Kind {
         this.text = text;
     }
 
-    /** How people write it. */
+    /** Returns its name in the manual. */
     public String text() {
         return text;
     }

@@ -7,28 +7,28 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** All that is wrong with a configuration, in the order found: who corrects it sees everything at once. */
+/** Collects a configuration's mistakes in the order found, so that the operator sees all of them at once. */
 final class Mistakes {
     private final List<ConfigException> found = new ArrayList<>();
     private final Set<Setting> settings = EnumSet.noneOf(Setting.class);
 
-    /** What is not wrong enough to stop an agent, a line each. */
+    /** Problems that do not stop an agent, one line each. */
     final List<String> warnings = new ArrayList<>();
 
-    /** Something that must hold of the settings as a whole. */
+    /** A rule about several settings. */
     @FunctionalInterface
     interface Check {
         void run() throws ConfigException;
     }
 
-    /** One that concerns no setting alone. What two checks say counts once. */
+    /** Adds a mistake that belongs to no single setting. A duplicate counts once. */
     void add(ConfigException mistake) {
         if (found.stream().noneMatch(each -> String.valueOf(each.getMessage()).equals(mistake.getMessage()))) {
             found.add(mistake);
         }
     }
 
-    /** One of a setting. */
+    /** Adds a mistake in one setting. */
     void add(Setting setting, ConfigException mistake) {
         settings.add(setting);
         add(mistake);
@@ -38,7 +38,7 @@ final class Mistakes {
         warnings.add("Warning: " + PlainText.line(String.valueOf(line)));
     }
 
-    /** Runs a check, unless one of the settings that it looks at is wrong by itself: what it says then would mislead. */
+    /** Runs a check, unless one of its settings already has a mistake, which would make its message misleading. */
     void check(Check check, Setting... about) {
         if (List.of(about).stream().noneMatch(settings::contains)) {
             try {
@@ -49,7 +49,7 @@ final class Mistakes {
         }
     }
 
-    /** Ends here if there is any. */
+    /** Throws if there is any mistake. */
     void refuse() throws ConfigException {
         if (!found.isEmpty()) {
             ConfigException first = found.get(0);

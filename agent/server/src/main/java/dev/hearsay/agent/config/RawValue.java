@@ -12,15 +12,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a setting as somebody wrote it, and where. What is wrong with it is said in one line that names the place, the
- * setting and the rule.
+ * A setting's value as it was written, with its origin. Its errors name the place, the setting and the rule in one line.
  *
- * @param setting which one
- * @param name what it was called there: a flag as {@code -bind}, a key as {@code bind}
- * @param where the file and the line, as {@code "agent.json, line 3"}; empty for the command line and the environment
- * @param texts the value: one text, or a list
- * @param pairs the value of one with names; empty for others
- * @param definition a service or a check, parsed; null for other kinds
+ * @param name the name that was used: a flag such as {@code -bind}, or a key such as {@code bind}
+ * @param where file and line, as in {@code "agent.json, line 3"}; empty for the command line and the environment
+ * @param texts one text, or a list
+ * @param pairs the value of {@link Kind#PAIRS}; empty for other kinds
+ * @param definition a parsed service or check; null for other kinds
  */
 record RawValue(
         Setting setting,
@@ -29,15 +27,15 @@ record RawValue(
         List<String> texts,
         Map<String, String> pairs,
         @Nullable Object definition) {
-    /** How much of a wrong value an error repeats. */
+    /** How many characters of a wrong value an error repeats. A guess. */
     private static final int SHOWN = 100;
 
-    /** A flag of the command line. */
+    /** Returns the value of a flag. */
     static RawValue flag(Setting setting, List<String> texts) {
         return new RawValue(setting, setting.flag(), "", texts, Map.of(), null);
     }
 
-    /** A variable of the environment. It is read as the flag is. */
+    /** Returns the value of an environment variable, which is parsed like its flag. */
     static RawValue variable(EnvironmentVariable variable) {
         Setting setting = switch (variable.kind()) {
             case NAME -> Setting.NODE;
@@ -51,7 +49,7 @@ record RawValue(
         return new RawValue(setting, variable.name(), "", List.of(text), Map.of(), null);
     }
 
-    /** The value that the setting has when nobody says anything. */
+    /** Returns the setting's default. */
     static RawValue initial(Setting setting) {
         return new RawValue(setting, setting.key(), "", List.of(setting.initial()), Map.of(), null);
     }
@@ -61,27 +59,26 @@ record RawValue(
         return new RawValue(other, name, where, List.of(text), Map.of(), null);
     }
 
-    /** Whether a flag or a variable gave it. */
+    /** Returns whether it came from a flag or a variable. */
     boolean byFlag() {
         return where.isEmpty();
     }
 
-    /** What to call it in a line about two settings: {@code -encrypt}, or {@code encrypt_key (agent.json, line 3)}. */
+    /** Names it for a message about two settings: {@code -encrypt}, or {@code encrypt_key (agent.json, line 3)}. */
     String origin() {
         return byFlag() ? name : name + " (" + where + ")";
     }
 
-    /** The text; the last if there are several, as with a flag that is repeated. */
+    /** Returns the text; the last one if a flag was repeated. */
     String text() {
         return texts.get(texts.size() - 1);
     }
 
-    /** On or off. */
     boolean on() {
         return texts.isEmpty() || Boolean.parseBoolean(text());
     }
 
-    /** Texts by name, in the order given. */
+    /** Returns the named texts, in the order given. */
     Map<String, String> named() throws ConfigException {
         if (!byFlag()) {
             return pairs;
@@ -93,7 +90,7 @@ record RawValue(
         return named;
     }
 
-    /** Addresses, also several in one text with commas between. */
+    /** Returns the addresses. One text may hold several, separated by commas. */
     List<String> addresses(int defaultPort) throws ConfigException {
         List<String> addresses = items();
         if (addresses.stream().anyMatch(address -> address.contains("provider=") || address.contains("{{"))) {
@@ -106,7 +103,7 @@ record RawValue(
         return addresses;
     }
 
-    /** Networks, likewise; at least one. */
+    /** Returns at least one network. One text may hold several, separated by commas. */
     List<String> networks() throws ConfigException {
         List<String> networks = items();
         if (networks.isEmpty()) {
@@ -116,7 +113,7 @@ record RawValue(
         return networks;
     }
 
-    /** What stands between commas in all texts, without blanks around it; what is blank does not count. */
+    /** Splits all texts at commas, trims the items, and drops the blank ones. */
     private List<String> items() {
         List<String> items = new ArrayList<>();
         for (String text : texts) {
@@ -129,7 +126,7 @@ record RawValue(
         return items;
     }
 
-    /** What the parser makes of each part of the value. */
+    /** Parses each part of the value. */
     <T> List<T> each(List<String> parts, Function<String, T> parser) throws ConfigException {
         List<T> all = new ArrayList<>();
         for (String part : parts) {
@@ -147,12 +144,12 @@ record RawValue(
         }
     }
 
-    /** Says that the value breaks that rule. */
+    /** Returns the error for a value that breaks this rule. */
     ConfigException invalid(String rule) {
         return invalid(texts.isEmpty() ? "" : text(), rule);
     }
 
-    /** Says that a part of the value breaks that rule. A secret is not repeated. */
+    /** Returns the error for a part of the value that breaks this rule. It does not repeat a secret. */
     ConfigException invalid(String part, String rule) {
         String shown = part.length() > SHOWN ? part.substring(0, SHOWN) + "..." : part;
         String what = setting.row().secret ? "invalid value" : "invalid value '" + shown + "'";

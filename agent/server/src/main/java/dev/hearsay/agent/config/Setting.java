@@ -33,11 +33,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every setting of an agent, a row each: its key in a file and its flag, which are Serf's where Serf has them, its default, its
- * rule, and what people are told of it. The help, the manual, the completion, the example of a file and the table in {@code
- * docs/configuration.md} are made of these rows.
+ * The table of an agent's settings. A row has the key, the flag, the default, the rule and the help text. Keys and flags are
+ * Serf's, where Serf has them. Help, man pages, completion, the example file and the table in {@code docs/configuration.md} are
+ * generated from these rows.
  *
- * <p>A new setting is a row here, and a line where the agent asks {@link AgentSettings} for it.
+ * <p>To add a setting, add a row here and read it from {@link AgentSettings}.
  */
 @SuppressWarnings("ImmutableEnumChecker") // A row does not change once it stands here.
 public enum Setting {
@@ -420,7 +420,7 @@ public enum Setting {
         return text;
     }
 
-    /** One DNS label, in lower case. */
+    /** Parses one DNS label into lower case. */
     private static String datacenter(String text) {
         if (!text.matches("[\\w-]{1,63}")) {
             throw new IllegalArgumentException("write 1 to 63 letters, digits, - and _, as dc1");
@@ -428,7 +428,7 @@ public enum Setting {
         return text.toLowerCase(Locale.ROOT);
     }
 
-    /** In lower case and without a final dot. The limit leaves room for the labels before it. */
+    /** Parses a domain into lower case without a final dot. The limit leaves room for the labels before it. */
     private static String domain(String text) {
         if (text.length() > 100 || !text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?")) {
             throw new IllegalArgumentException(
@@ -437,7 +437,7 @@ public enum Setting {
         return text.replaceFirst("\\.$", "").toLowerCase(Locale.ROOT);
     }
 
-    /** A host and a port, both written. */
+    /** Parses an address that must have both host and port. */
     private static HostPort remote(String text) {
         HostPort address = HostPort.parse(text, 0);
         if (address.host().isEmpty() || address.port() == 0) {
@@ -446,63 +446,61 @@ public enum Setting {
         return address;
     }
 
-    /** The setting of that key, in either case as in Serf; null if there is none. */
+    /** Returns the setting of this key, or null. As in Serf, letter case is ignored. */
     static @Nullable Setting find(String key) {
         return BY_KEY.get(key.toLowerCase(Locale.ROOT));
     }
 
-    /** Whether keys of that group exist, as {@code mdns} for {@code mdns.interface}. */
+    /** Returns whether the name is a prefix of keys, as {@code mdns} is of {@code mdns.interface}. */
     static boolean isGroup(String name) {
         String prefix = name.toLowerCase(Locale.ROOT) + ".";
         return BY_KEY.keySet().stream().anyMatch(key -> key.startsWith(prefix));
     }
 
-    /** What the row says that is of interest in this package alone. */
     SettingRow row() {
         return row;
     }
 
-    /** Its key in a file; a dot stands for an object in an object. Empty if only a flag sets it. */
+    /** Returns its key in a file, with dots for nested objects; empty if only a flag sets it. */
     public String key() {
         return row.key;
     }
 
-    /** Its flag, with one dash; empty if there is none. */
+    /** Returns its flag, with one dash; empty if it has none. */
     public String flag() {
         return row.flags.isEmpty() ? "" : row.flags.get(0);
     }
 
-    /** Its flag, and other names of that. */
+    /** Returns its flag and that flag's aliases. */
     public List<String> flags() {
         return row.flags;
     }
 
-    /** What its value looks like. */
     public Kind kind() {
         return row.kind;
     }
 
-    /** What it is when nobody says anything; empty for none. */
+    /** Returns its default; empty for none. */
     public String initial() {
         return row.initial;
     }
 
-    /** What to call the value of the flag; empty for a switch. */
+    /** Returns the placeholder for the flag's value in help; empty for a switch. */
     public String param() {
         return row.param;
     }
 
-    /** What the flag does; empty for one that is not for people. A default that can be written is added by who shows it. */
+    /** Returns the flag's help text, without the default; empty for a hidden flag. */
     public String flagText() {
         return row.flagText;
     }
 
-    /** What the key does, where that is said in other words than of the flag; else empty. */
+    /** Returns the key's help text if it differs from the flag's; otherwise empty. */
     public String keyText() {
         return row.keyText;
     }
 
-    /** A value to begin with, in YAML; empty if there is none. */
+    /** Returns an example value in YAML; empty for none. */
     public String example() {
         return row.example;
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** A row of {@link Setting} being written: begun by one of the kinds of values, and then one call for each thing to say. */
+/** Builds a row of {@link Setting}. A factory method chooses the kind of value, and further calls add rules and help texts. */
 final class SettingRow {
     final String key;
     final Kind kind;
@@ -23,18 +23,18 @@ final class SettingRow {
     String flagText = "";
     String keyText = "";
     String example = "";
-    /** What Serf calls it in its warning, if shorter times are raised to a second; else empty. */
+    /** The setting's name in Serf's warning, if shorter times are raised to a second; otherwise empty. */
     String raisedName = "";
-    /** Whether zero is a value like others. Where Serf has the setting, zero in a file says nothing. */
+    /** Whether zero is an ordinary value. For Serf's settings, zero in a file counts as absent. */
     boolean zeroCounts;
     /** Whether an error must not repeat the value. */
     boolean secret;
-    /** Whether it changes in a running agent that reads its configuration again. */
+    /** Whether a reload applies it to a running agent. */
     boolean reloaded;
 
     private Reader reader;
 
-    /** Makes a value of what was written, or says which rule that breaks; null for none. */
+    /** Parses a raw value, or throws with the rule that it breaks. Returns null for no value. */
     @FunctionalInterface
     interface Reader {
         @Nullable Object read(RawValue value) throws ConfigException;
@@ -51,7 +51,7 @@ final class SettingRow {
         return new SettingRow(key, Kind.TEXT, initial, RawValue::text);
     }
 
-    /** One of a few words, in either case; help shows them as they stand here, {@code lan|wan}. */
+    /** Begins a choice of words in any letter case. Help shows them as given here: {@code lan|wan}. */
     static SettingRow choice(String key, String initial, String words) {
         List<String> all = List.of(words.split("\\|"));
         String last = all.get(all.size() - 1);
@@ -66,12 +66,12 @@ final class SettingRow {
         return row;
     }
 
-    /** A {@link HostPort}, whose host is not looked up. */
+    /** Begins a {@link HostPort}, whose host is not looked up. */
     static SettingRow address(String key, String initial, int defaultPort) {
         return text(key, initial).as(text -> HostPort.parse(text, defaultPort));
     }
 
-    /** A file; that it exists is not checked. */
+    /** Begins a path. The file need not exist. */
     static SettingRow file(String key) {
         return text(key, "").as(text -> {
             try {
@@ -87,7 +87,7 @@ final class SettingRow {
                 .as(text -> ValueParser.number(text, least, most));
     }
 
-    /** A time above zero, unless {@link #zeroCounts()}. */
+    /** Begins a duration above zero, unless {@link #zeroCounts()}. */
     static SettingRow time(String key, String initial) {
         SettingRow row = new SettingRow(key, Kind.TIME, initial, RawValue::text);
         return row.as(text -> row.zeroCounts && Durations.isZero(text) ? Duration.ZERO : Durations.parse(text));
@@ -97,7 +97,7 @@ final class SettingRow {
         return new SettingRow(key, Kind.SWITCH, String.valueOf(initial), RawValue::on);
     }
 
-    /** A list; what the reader makes of one value goes behind what others gave. */
+    /** Begins a list. Each source's values are appended to the earlier ones. */
     static SettingRow list(String key, Reader reader) {
         return new SettingRow(key, Kind.LIST, "", reader);
     }
@@ -106,18 +106,18 @@ final class SettingRow {
         return new SettingRow(key, Kind.PAIRS, "", RawValue::named);
     }
 
-    /** Services or checks. All such rows together make one value, that of {@link Setting#SERVICES}. */
+    /** Begins services or checks. All such rows add to one value, that of {@link Setting#SERVICES}. */
     static SettingRow definitions(String key) {
         return new SettingRow(key, Kind.DEFINITIONS, "", value -> null).reloaded();
     }
 
-    /** Makes something else of the text; the message of an {@link IllegalArgumentException} is the rule that it breaks. */
+    /** Parses the text further. The message of an {@link IllegalArgumentException} is the rule that it breaks. */
     SettingRow as(Function<String, ?> parser) {
         reader = value -> value.parse(value.text(), parser);
         return this;
     }
 
-    /** A time must not make that throw, either. */
+    /** Adds a rule for a duration, which throws if it is broken. */
     SettingRow rule(Function<Duration, ?> rule) {
         Reader parsed = reader;
         reader = value -> {
@@ -130,7 +130,7 @@ final class SettingRow {
         return this;
     }
 
-    /** A time must be so, too. */
+    /** Adds a condition for a duration. */
     SettingRow rule(Predicate<Duration> holds, String rule) {
         return rule(time -> {
             if (!holds.test(time)) {
@@ -140,7 +140,7 @@ final class SettingRow {
         });
     }
 
-    /** Says the rule in other words. */
+    /** Replaces the wording of the rule. */
     SettingRow inWords(String rule) {
         Reader parsed = reader;
         reader = value -> {
@@ -153,7 +153,7 @@ final class SettingRow {
         return this;
     }
 
-    /** {@code off} stands for none. */
+    /** Accepts {@code off} for no value. */
     SettingRow orOff() {
         Reader parsed = reader;
         reader = value -> value.text().equalsIgnoreCase("off") ? null : parsed.read(value);
@@ -180,32 +180,32 @@ final class SettingRow {
         return this;
     }
 
-    /** The flag of a switch or a choice, and what it does; without a text it is not for people. */
+    /** Sets the flag and help text of a switch or a choice. An empty text hides the flag. */
     SettingRow flag(String name, String text) {
         flags.add(0, name);
         flagText = text;
         return this;
     }
 
-    /** The flag, what help calls its value, and what it does. */
+    /** Sets the flag, the placeholder for its value, and its help text. */
     SettingRow flag(String name, String value, String text) {
         param = value;
         return flag(name, text);
     }
 
-    /** Another name of the flag. */
+    /** Adds another name for the flag. */
     SettingRow alias(String name) {
         flags.add(name);
         return this;
     }
 
-    /** What it does in a file, where there is no flag or more to say. */
+    /** Sets the key's help text, if there is no flag or there is more to say. */
     SettingRow key(String text) {
         keyText = text;
         return this;
     }
 
-    /** A value to begin with, in YAML, where there is no default. A secret has none: somebody would use it. */
+    /** Sets an example in YAML, for a setting without a default. A secret has none, because somebody would use it. */
     SettingRow example(String value) {
         example = value;
         return this;

@@ -29,17 +29,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes {@link AgentSettings}: takes values one after the other, of which a later one replaces an earlier one while lists grow;
- * then checks them against each other and against this machine, and reads the files they name. Used once.
+ * Builds {@link AgentSettings}. It takes values in order: a later one replaces an earlier one, and lists grow. Then it checks them
+ * against each other and this machine, and reads the files that they name. Used once.
  */
 final class SettingsBuilder {
-    /** Serf's agents bring shorter times up to this. */
+    /** Serf's agents raise shorter times to this. */
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
     private final Map<Setting, Object> values = new EnumMap<>(Setting.class);
     private final Map<Setting, List<RawValue>> written = new EnumMap<>(Setting.class);
     private final List<String> warnings;
-    /** What has come together so far. */
+    /** The values so far. */
     private final AgentSettings settings;
 
     private final Mistakes mistakes;
@@ -56,7 +56,7 @@ final class SettingsBuilder {
         }
     }
 
-    /** Takes over what somebody wrote, unless it breaks the setting's own rule. */
+    /** Adopts a value, unless it breaks its setting's rule. */
     void take(RawValue value) {
         Setting setting = value.setting();
         try {
@@ -88,7 +88,7 @@ final class SettingsBuilder {
         }
     }
 
-    /** Serf's bound, and its words. */
+    /** Raises a time to Serf's minimum, with Serf's warning. */
     private @Nullable Object raised(Setting setting, @Nullable Object value) {
         String name = setting.row().raisedName;
         if (name.isEmpty() || !(value instanceof Duration time) || time.compareTo(SHORTEST) >= 0) {
@@ -99,7 +99,7 @@ final class SettingsBuilder {
     }
 
     /**
-     * The settings, with what came of those that depend on others.
+     * Checks the settings together, and derives the dependent values.
      *
      * @throws ConfigException if there is any mistake
      */
@@ -124,7 +124,7 @@ final class SettingsBuilder {
         if (settings.has(Setting.STATE_FILE) && !settings.on(Setting.STATE)) {
             warnings.add("Warning: " + origin(Setting.STATE_FILE) + " is not used: shared state is off");
         }
-        // Nobody waits for an agent for longer than deletions in shared state are remembered.
+        // A restart cannot be announced for longer than shared state remembers deletions.
         Duration grace = settings.time(Setting.STATE_GRACE);
         if (settings.on(Setting.STATE) && grace.compareTo(settings.time(Setting.RESTART_TIME)) < 0) {
             values.put(Setting.RESTART_TIME, grace);
@@ -133,7 +133,7 @@ final class SettingsBuilder {
     }
 
     /**
-     * Only the services and checks, for a command that sends them to an agent. That agent decides about scripts.
+     * Builds only the services and checks, for a command that sends them to an agent. That agent decides about scripts.
      *
      * @throws ConfigException if there is any mistake
      */
@@ -163,7 +163,7 @@ final class SettingsBuilder {
         }
     }
 
-    /** The names differ from Consul's, whose files may be in that directory. */
+    /** Derives file names from the data directory. They differ from Consul's, whose files may be there too. */
     private void dataDir() {
         if (settings.has(Setting.DATA_DIR)) {
             values.putIfAbsent(Setting.SNAPSHOT, settings.file(Setting.DATA_DIR).resolve("hearsay.snapshot"));
@@ -174,7 +174,10 @@ final class SettingsBuilder {
         }
     }
 
-    /** By default it lies beside another file of this agent. An existing one wins, so that adding a setting loses nothing. */
+    /**
+     * Places the services file beside another file of this agent by default. An existing one wins, so that adding a setting loses
+     * nothing.
+     */
     private void servicesFile() throws ConfigException {
         List<Path> others = Stream.of(Setting.SNAPSHOT, Setting.STATE_FILE, Setting.TAGS_FILE)
                 .filter(settings::has)
@@ -224,7 +227,7 @@ final class SettingsBuilder {
         values.put(Setting.BIND, new HostPort(host, bind.port()));
     }
 
-    /** The addresses of the interface that others can be told of, the best first; at least one. */
+    /** Returns the interface's addresses that can be advertised, the best first; at least one. */
     private List<String> announceable(String name) throws ConfigException {
         List<LocalAddress> all = addresses(Setting.IFACE, name);
         List<String> hosts =
@@ -240,7 +243,7 @@ final class SettingsBuilder {
         return hosts;
     }
 
-    /** The addresses of the interface; at least one. */
+    /** Returns the interface's addresses; at least one. */
     private List<LocalAddress> addresses(Setting setting, String name) throws ConfigException {
         List<LocalAddress> found;
         try {
@@ -356,7 +359,7 @@ final class SettingsBuilder {
                 .anyMatch(value -> value.texts().stream().anyMatch(text -> text.matches(name)));
     }
 
-    /** What files and flags say, in its order. */
+    /** Returns the values of files and flags, in order. */
     Map<Setting, List<RawValue>> written() {
         return written;
     }

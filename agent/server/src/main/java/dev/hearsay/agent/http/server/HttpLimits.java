@@ -3,15 +3,15 @@ package dev.hearsay.agent.http.server;
 import java.time.Duration;
 
 /**
- * The bounds of the HTTP interface.
+ * The limits of an HTTP interface. The defaults are guesses.
  *
- * @param bodyBytes longest body of a request; a longer one is answered with 413
- * @param headerBytes longest head of a request; a longer one is answered with 431
- * @param requests most requests under way at a time, streams among them; a further one is answered with 503
- * @param streams most streams at a time, likewise
- * @param connections most connections; further ones wait in the kernel's queue until one ends
- * @param idle a connection on which nothing moves for so long is closed; also one whose client does not read
- * @param heartbeat how often a stream says something, so that both ends notice when the other is gone
+ * @param bodyBytes the longest body; a longer one gets 413
+ * @param headerBytes the longest request line with its headers; a longer one gets 414 or 431
+ * @param requests the most requests at a time, including streams; a further one gets 503
+ * @param streams the most streams at a time; a further one gets 503
+ * @param connections the most connections; further ones wait in the kernel's queue
+ * @param idle how long a client may neither send nor read before its connection is closed
+ * @param heartbeat how often a quiet stream sends a comment, so that each end notices when the other is gone
  */
 public record HttpLimits(
         int bodyBytes, int headerBytes, int requests, int streams, int connections, Duration idle, Duration heartbeat) {

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Puts what happens in the cluster into the feed. Called by the node's listeners' executor. */
+/** Publishes member events, user events and queries to a feed. Runs on the executor of the node's listeners. */
 public final class ClusterFeed implements Cluster.Listener {
     private final Feed feed;
 

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes {@link Feed}s to clients as server-sent events (HTML standard, section 9.2), a bounded number at a time. Blocks the thread while a
- * client does not read; what it misses meanwhile becomes a {@code gap}. One for a server; thread-safe.
+ * Writes {@link Feed}s to a bounded number of clients as server-sent events (HTML standard, section 9.2). A client that does not
+ * read blocks only its own thread. If the feed overtakes it meanwhile, it gets a {@code gap} event. Thread-safe.
  */
 public final class EventStreams {
-    /** The event that says that others were lost. */
+    /** The name of the event that reports lost events. */
     public static final String GAP = "gap";
-    /** After how many milliseconds a client should come back. */
+    /** How long a client should wait before it reconnects. A guess. */
     static final int RETRY_MILLIS = 2000;
-    /** How often to look whether the client is still there: when it has gone, its place is somebody else's. */
+    /** How often a stream checks that its client is still there, to free its slot. A guess. */
     private static final long CHECK_MILLIS = 500;
 
     private final HttpLimits limits;
@@ -33,10 +33,10 @@ public final class EventStreams {
     private final Semaphore free;
 
     /**
-     * What {@code gap} says.
+     * The data of a {@code gap} event.
      *
-     * @param lost how many events; absent if the id is of another run of the agent
-     * @param reason what to tell a person
+     * @param lost the number of events; absent if the id comes from another run of the agent
+     * @param reason why they were lost
      */
     public record Gap(
             @Field(value = "How many events; absent if the id is not of this run of the agent", optional = true)
@@ -46,7 +46,6 @@ public final class EventStreams {
                     "slow: this client did not read; resumed: it was away too long; busy: the agent itself had too much to tell; unknown: the id is not of this run")
             String reason) {}
 
-    /** No streams yet. */
     public EventStreams(HttpLimits limits, HttpMeters meters) {
         this.limits = limits;
         this.meters = meters;
@@ -56,9 +55,9 @@ public final class EventStreams {
     /**
      * Writes a feed to a client until one of them ends.
      *
-     * @param wanted which events; a gap is always told
-     * @param start the place where to begin
-     * @param resumed the id that the client came back with, where to begin instead; null if it begins
+     * @param wanted selects events; gaps are always sent
+     * @param start the position at which a new client begins
+     * @param resumed the client's Last-Event-ID, which replaces {@code start}; null for none
      * @throws Problem 503 if there are too many streams
      */
     public void run(Call call, Feed feed, Predicate<Feed.Entry> wanted, long start, @Nullable String resumed)
@@ -98,7 +97,7 @@ public final class EventStreams {
                 gap(out, feed.id(place), new Gap(null, "unknown"));
             }
         }
-        // So that whoever loses the connection before the first event knows where to go on.
+        // A client that loses the connection before the first event can resume from this id.
         stillHere(out, feed.id(place));
         out.flush();
         long heartbeat = limits.heartbeat().toNanos();
@@ -132,7 +131,7 @@ public final class EventStreams {
         out.close();
     }
 
-    /** An id without data moves the place from which the client resumes past what it did not want. */
+    /** Sends an id without data, so that a resuming client skips the events it did not want. */
     private static void stillHere(OutputStream out, String id) throws IOException {
         say(out, ": still here\nid: " + id + "\n\n");
     }
@@ -143,7 +142,7 @@ public final class EventStreams {
     }
 
     private static void event(OutputStream out, String id, String kind, String json) throws IOException {
-        // JSON has no line feed outside texts, and escapes those inside: one line of data it is.
+        // This JSON has no line feeds, so it is one line of data.
         say(out, "id: " + id + "\nevent: " + kind + "\ndata: " + json + "\n\n");
     }
 

@@ -9,13 +9,13 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence of events for any number of readers, of which the last are kept. Each reader has only a place in
- * it: whoever is so slow, or away so long, that events were lost is told how many. Thread-safe.
+ * A ring of recent events for any number of readers. A reader holds only its position, so a slow one costs no memory. If the ring
+ * has overwritten its next events, it learns how many it lost. Thread-safe.
  */
 public final class Feed {
-    /** How many events are kept, unless said otherwise. */
+    /** How many events a feed keeps by default. A guess. */
     public static final int RING = 1024;
-    /** How many a reader gets at once. */
+    /** How many events a reader gets at once. A guess. */
     private static final int BATCH = 64;
 
     private final String epoch;
@@ -38,22 +38,22 @@ public final class Feed {
             this.value = value;
         }
 
-        /** From 1 on, without holes. */
+        /** Returns its number. Numbers begin at 1 and have no gaps. */
         public long number() {
             return number;
         }
 
-        /** Its name in the stream. */
+        /** Returns its name in the stream. */
         public String kind() {
             return kind;
         }
 
-        /** What a reader may choose it by; empty for nothing. */
+        /** Returns the subject by which readers filter; empty for none. */
         public String about() {
             return about;
         }
 
-        /** Its JSON. */
+        /** Returns its JSON. */
         public synchronized String data() {
             if (data == null) {
                 data = Json.text(value.get());
@@ -63,24 +63,24 @@ public final class Feed {
     }
 
     /**
-     * What a reader gets next.
+     * A reader's next events.
      *
-     * @param lost how many events are gone that came before these
-     * @param place where to go on
-     * @param ended whether nothing will follow
+     * @param lost how many events before these were overwritten
+     * @param place the position at which to continue
+     * @param ended whether the feed has ended
      */
     record Batch(List<Entry> entries, long lost, long place, boolean ended) {}
 
     /**
-     * An empty feed.
+     * Makes an empty feed.
      *
-     * @param epoch what tells its numbers from those of another feed, another run of the agent for one; no hyphen
+     * @param epoch distinguishes its ids from those of other feeds and other runs; has no hyphen
      */
     public Feed(String epoch) {
         this(epoch, RING);
     }
 
-    /** The same, of which so many events are kept. */
+    /** Makes an empty feed that keeps this many events. */
     public Feed(String epoch, int kept) {
         this.epoch = epoch;
         this.ring = new Entry[kept];
@@ -91,7 +91,7 @@ public final class Feed {
         publish(kind, "", data);
     }
 
-    /** The same, about something by which a reader may choose it. */
+    /** Adds an event with a subject by which readers can filter. */
     public void publish(String kind, String about, Record data) {
         add(kind, about, () -> data);
     }
@@ -109,23 +109,23 @@ public final class Feed {
         }
     }
 
-    /** Nothing will follow. */
+    /** Ends the feed and wakes its readers. */
     public synchronized void end() {
         ended = true;
         notifyAll();
     }
 
-    /** The place behind the newest event. */
+    /** Returns the position after the newest event. */
     public synchronized long newest() {
         return newest;
     }
 
-    /** The place as readers are told it. */
+    /** Returns a position as the id that clients see. */
     public String id(long place) {
         return epoch + "-" + place;
     }
 
-    /** The place that an id of this feed names; -1 for an id of another feed, or none at all. */
+    /** Returns the position that an id names; -1 if it is null or comes from another feed. */
     public synchronized long place(@Nullable String id) {
         if (id != null && id.matches(Pattern.quote(epoch) + "-[0-9]{1,18}")) {
             long place = Long.parseLong(id.substring(epoch.length() + 1));
@@ -134,7 +134,7 @@ public final class Feed {
         return -1;
     }
 
-    /** Waits for events behind that place, at most so long; none if none came. */
+    /** Waits at most this long for events after a position. The batch is empty if none came. */
     public synchronized Batch next(long place, long waitMillis) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(waitMillis);
         while (newest == place && !ended) {

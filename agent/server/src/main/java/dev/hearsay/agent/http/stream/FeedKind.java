@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The kinds of events that {@code /v1/stream} tells; whoever publishes one more says here what its data looks like. */
+/** The kinds of events in {@code /v1/stream}, each with the record of its data. */
 public enum FeedKind {
     /** Something happened to a member. */
     MEMBER(ClusterFeed.MemberNews.class),
@@ -23,7 +23,7 @@ public enum FeedKind {
     /** A change of a service's instance: in a feed of its own, see {@link ServiceFeed}. */
     SERVICE(ServiceFeed.ServiceNews.class);
 
-    /** Those that are sequences of their own, with ids of their own. */
+    /** The kinds that have a feed and ids of their own. */
     public static final Set<FeedKind> ALONE = EnumSet.of(STATE, FIGURES, SERVICE);
 
     private final Class<? extends Record> form;
@@ -32,7 +32,7 @@ public enum FeedKind {
         this.form = form;
     }
 
-    /** Its name in the stream. */
+    /** Returns its name in the stream. */
     public String text() {
         return name().toLowerCase(Locale.ROOT);
     }
@@ -41,7 +41,7 @@ public enum FeedKind {
         return form;
     }
 
-    /** The kind of that name; null if there is none. */
+    /** Returns the kind of this name, or null. */
     public static @Nullable FeedKind find(String text) {
         return Arrays.stream(values())
                 .filter(kind -> kind.text().equals(text))
@@ -49,7 +49,7 @@ public enum FeedKind {
                 .orElse(null);
     }
 
-    /** All names, for errors. */
+    /** Lists all names, for error messages. */
     public static String all() {
         return Arrays.stream(values()).map(FeedKind::text).collect(Collectors.joining(", "));
     }

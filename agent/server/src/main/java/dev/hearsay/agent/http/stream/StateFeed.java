@@ -12,14 +12,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of shared state as a {@link Feed} of their own, so that a burst of writes does not push news of members out of theirs. Begins with
- * the first who wants to hear them: until then they cost nothing. Thread-safe.
+ * Publishes changes of shared state to a {@link Feed} of their own, so that a burst of writes cannot push out member events. It
+ * begins with its first reader, and costs nothing before. Thread-safe.
  */
 public final class StateFeed implements AutoCloseable {
-    /** A longer value is not told: whoever wants it reads it. So the feed has a bound in bytes, too. */
+    /** Longer values are left out of events, which bounds the feed's memory. A guess. */
     static final int LONGEST_VALUE = 1024;
 
-    /** The event that says how far a fetch of everything is. */
+    /** The name of the event that reports the progress of a full fetch. */
     public static final String PROGRESS = "progress";
 
     private final Feed feed;
@@ -52,7 +52,7 @@ public final class StateFeed implements AutoCloseable {
 
             @Field("Whether this agent has written it") boolean own) {}
 
-    /** How far the fetch of everything from another member is. */
+    /** The progress of a full fetch from another member. */
     public record ProgressNews(
             @Field("How many entries have come") int entries,
             @Field("Of how many") int total,
@@ -62,10 +62,10 @@ public final class StateFeed implements AutoCloseable {
         this.feed = new Feed(epoch);
     }
 
-    /** The feed, once it has begun. */
+    /** Begins the feed if necessary, and returns it. */
     public synchronized Feed open(State state) {
         if (subscription == null && !closed) {
-            subscription = state.watch(new Teller(feed, state));
+            subscription = state.watch(new Publisher(feed, state));
         }
         return feed;
     }
@@ -79,8 +79,8 @@ public final class StateFeed implements AutoCloseable {
         feed.end();
     }
 
-    /** Puts what it hears into the feed. */
-    private record Teller(Feed feed, State state) implements StateListener {
+    /** Publishes each change to the feed. */
+    private record Publisher(Feed feed, State state) implements StateListener {
         @Override
         public void onChange(StateChange change) {
             Bytes after = change.after();
@@ -114,7 +114,7 @@ public final class StateFeed implements AutoCloseable {
         }
     }
 
-    /** What an event of that collection is about. */
+    /** Returns the subject of a collection's events. */
     public static String about(String type, String collection) {
         return type + "/" + collection;
     }

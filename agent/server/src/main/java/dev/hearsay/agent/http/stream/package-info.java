@@ -1,6 +1,6 @@
 /**
- * What happens in the cluster, told over HTTP as it happens: a {@link dev.hearsay.agent.http.stream.Feed} keeps the last events, {@link
- * dev.hearsay.agent.http.stream.EventStreams} writes them to clients.
+ * Server-sent events. A {@link dev.hearsay.agent.http.stream.Feed} keeps recent events, and
+ * {@link dev.hearsay.agent.http.stream.EventStreams} writes them to clients.
  */
 @NullMarked
 package dev.hearsay.agent.http.stream;
