@@ -29,7 +29,7 @@
     <url>${home}/hearsay.git</url>
   </scm>
 
-  <!-- In the order of dependency: a module uses only modules above it. -->
+  <!-- In the order of dependency: a module uses only modules above it. The profile "full" adds more. -->
   <modules>
     <module>library/bom</module>
     <module>library/core</module>
@@ -39,6 +39,7 @@
     <module>library/net</module>
     <module>integrations/spring-boot-starter</module>
     <module>simulator/sim</module>
+    <module>simulator/lab</module>
     <module>integrations/cache</module>
     <module>simulator/experiment</module>
     <module>simulator/spark</module>
@@ -46,11 +47,6 @@
     <module>agent/server</module>
     <module>agent/cli</module>
     <module>deploy/packaging</module>
-    <module>tests/browser</module>
-    <module>tests/hosts</module>
-    <module>tests/consul-clients/apps</module>
-    <module>tests/consul-clients</module>
-    <module>tests/fuzz</module>
     <module>examples/embedded</module>
     <module>examples/alertmanager-peer</module>
     <module>examples/rolling-deploy</module>
@@ -58,22 +54,21 @@
     <module>examples/dynamo</module>
     <module>examples/feature-flags</module>
     <module>examples/web-shop</module>
-    <module>examples/spring-orders</module>
-    <module>examples/spring-orders/boot-3</module>
-    <module>tests/beside-grpc</module>
     <module>bench</module>
+    <module>tests/repository</module>
+    <module>tests/compatibility</module>
     <module>tests/rules</module>
   </modules>
 
   <properties>
-    <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: tidy's VersionTest names those that have another. -->
+    <!-- The version of everything. Readers copy it from documents and from examples/spring-orders: ReleaseTest names those that have another. -->
     <revision>0.2.0-SNAPSHOT</revision>
     <!-- The domain that the group id claims: whoever publishes has to own it, and serves the source there. -->
     <home>https://hearsay.dev</home>
     <!-- What is published says false: the modules that library/bom/pom.xml lists, and that list. -->
     <maven.deploy.skip>true</maven.deploy.skip>
     <with.sources.and.javadoc>false</with.sources.and.javadoc>
-    <!-- Packages that programs may not use: Javadoc leaves them out. tidy's public.txt is the list, and its tests hold this and the manifests. -->
+    <!-- Packages that programs may not use: Javadoc leaves them out. public.txt in tests/compatibility is the list, and its tests hold this and the manifests. -->
     <internal.packages/>
 
     <maven.compiler.release>17</maven.compiler.release>
@@ -85,33 +80,21 @@
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit}</test.jvm.flags>
     <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. -->
     <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50</test.jit.simulations>
+    <!-- Test classes that take over five seconds have this tag. -->
+    <excludedGroups>slow</excludedGroups>
+    <hearsay.seeds>80</hearsay.seeds>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Every version of the project stands here, once: first what the code uses, then what builds it. -->
-    <archunit.version>1.4.2</archunit.version>
-    <asm.version>9.9.1</asm.version>
-    <assertj.version>3.27.7</assertj.version>
-    <async-profiler.version>4.6</async-profiler.version>
+    <!-- The versions that several modules share: first what the code uses, then what builds it. A library that one module uses is declared there. -->
     <awaitility.version>4.4.0</awaitility.version>
-    <axe-core.version>4.11.0</axe-core.version>
-    <caffeine.version>3.2.4</caffeine.version>
-    <commonmark.version>0.27.0</commonmark.version>
-    <commons-compress.version>1.28.0</commons-compress.version>
     <d3.version>6.6.0</d3.version>
-    <!-- Version 8 needs Jackson 3. -->
-    <fabric8.version>7.4.0</fabric8.version>
     <gson.version>2.13.2</gson.version>
     <h2.version>2.4.240</h2.version>
-    <hipparchus.version>4.0.2</hipparchus.version>
     <jackson.version>2.20.1</jackson.version>
-    <japicmp.version>0.27.0</japicmp.version>
-    <jazzer.version>0.30.0</jazzer.version>
-    <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <jmdns.version>3.6.2</jmdns.version>
     <jspecify.version>1.0.0</jspecify.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
@@ -119,23 +102,14 @@
     <micrometer.version>1.15.0</micrometer.version>
     <msgpack.version>0.9.10</msgpack.version>
     <netty.version>4.2.20.Final</netty.version>
-    <!-- Many frameworks bring this line: the library runs on it, too, and net's tests hold it. -->
-    <netty.older.version>4.1.141.Final</netty.older.version>
     <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.32.1</protobuf.version>
     <re2j.version>1.8</re2j.version>
-    <selenium.version>4.38.0</selenium.version>
     <slf4j.version>2.0.17</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <spark.version>4.0.1</spark.version>
-    <!-- What that release of Spark has. -->
-    <spark.netty.version>4.1.118.Final</spark.netty.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot.newer.version>4.2.0</spring-boot.newer.version>
-    <spring-cloud-commons.version>4.3.0</spring-cloud-commons.version>
-    <teavm.version>0.15.0</teavm.version>
 
     <!-- The newest of each that runs on JDK 17 and on JDK 25, so that both give the same verdict. Later Error Prone needs JDK 21.
          .mvn/jvm.config opens the compiler to it. Its warnings fail the build, as most of its findings are warnings.
@@ -144,11 +118,8 @@
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
 
-    <cyclonedx-maven-plugin.version>2.9.3</cyclonedx-maven-plugin.version>
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
-    <license-maven-plugin.version>2.7.0</license-maven-plugin.version>
     <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
-    <jdeb.version>1.15</jdeb.version>
     <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
@@ -244,6 +215,17 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-lab</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-lab</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-web</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -271,53 +253,6 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-packaging</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-embedded</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-alertmanager-peer</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-rolling-deploy</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-work-claim</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-dynamo</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-feature-flags</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-example-web-shop</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-fuzz</artifactId>
-        <version>${project.version}</version>
-        <type>pom</type>
-      </dependency>
-      <dependency>
-        <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-bench</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -328,7 +263,7 @@
       </dependency>
       <dependency>
         <groupId>dev.hearsay</groupId>
-        <artifactId>hearsay-sim-spark</artifactId>
+        <artifactId>hearsay-repository</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -367,11 +302,6 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.hipparchus</groupId>
-        <artifactId>hipparchus-stat</artifactId>
-        <version>${hipparchus.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.webjars</groupId>
         <artifactId>d3js</artifactId>
         <version>${d3.version}</version>
@@ -379,11 +309,6 @@
       <dependency>
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
-        <version>${micrometer.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-registry-prometheus</artifactId>
         <version>${micrometer.version}</version>
       </dependency>
       <dependency>
@@ -397,64 +322,16 @@
         <version>${re2j.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.jmdns</groupId>
-        <artifactId>jmdns</artifactId>
-        <version>${jmdns.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.msgpack</groupId>
         <artifactId>msgpack-core</artifactId>
         <version>${msgpack.version}</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-buffer</artifactId>
+        <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-dns</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http2</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-common</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-resolver</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-transport-classes-epoll</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
-        <version>${netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-resolver-dns</artifactId>
-        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.pcollections</groupId>
@@ -477,19 +354,9 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.google.protobuf</groupId>
-        <artifactId>protobuf-java</artifactId>
-        <version>${protobuf.version}</version>
-      </dependency>
-      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.openjdk.jmh</groupId>
-        <artifactId>jmh-core</artifactId>
-        <version>${jmh.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -504,71 +371,9 @@
         <version>${jqwik.version}</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.spark</groupId>
-        <artifactId>spark-core_2.13</artifactId>
-        <version>${spark.version}</version>
-      </dependency>
-      <dependency>
         <groupId>org.awaitility</groupId>
         <artifactId>awaitility</artifactId>
         <version>${awaitility.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-gfm-tables</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.commonmark</groupId>
-        <artifactId>commonmark-ext-heading-anchor</artifactId>
-        <version>${commonmark.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-classlib</artifactId>
-        <version>${teavm.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit</artifactId>
-        <version>${archunit.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.seleniumhq.selenium</groupId>
-        <artifactId>selenium-chrome-driver</artifactId>
-        <version>${selenium.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.seleniumhq.selenium</groupId>
-        <artifactId>selenium-support</artifactId>
-        <version>${selenium.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.deque.html.axe-core</groupId>
-        <artifactId>selenium</artifactId>
-        <version>${axe-core.version}</version>
-        <exclusions>
-          <!-- All browsers; the one that is used is named where it is. -->
-          <exclusion>
-            <groupId>org.seleniumhq.selenium</groupId>
-            <artifactId>selenium-java</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>com.code-intelligence</groupId>
-        <artifactId>jazzer-junit</artifactId>
-        <version>${jazzer.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>tools.profiler</groupId>
-        <artifactId>async-profiler</artifactId>
-        <version>${async-profiler.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -809,16 +614,6 @@
           <version>${exec-maven-plugin.version}</version>
         </plugin>
         <plugin>
-          <groupId>org.teavm</groupId>
-          <artifactId>teavm-maven-plugin</artifactId>
-          <version>${teavm.version}</version>
-        </plugin>
-        <plugin>
-          <groupId>org.vafer</groupId>
-          <artifactId>jdeb</artifactId>
-          <version>${jdeb.version}</version>
-        </plugin>
-        <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
           <version>${spotless-maven-plugin.version}</version>
@@ -882,14 +677,49 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <!-- mvn -Pfull verify: adds the slow tests, the suites with other programs, and the format check. -->
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>tests/browser</module>
+        <module>tests/hosts</module>
+        <module>tests/conformance</module>
+        <module>tests/consul-clients/apps</module>
+        <module>tests/consul-clients</module>
+        <module>tests/fuzz</module>
+        <module>tests/beside-grpc</module>
+        <module>examples/spring-orders</module>
+        <module>examples/spring-orders/boot-3</module>
+      </modules>
+      <properties>
+        <excludedGroups/>
+        <hearsay.seeds>200</hearsay.seeds>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A test that -Dtest names runs, slow or not. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
     <!-- mvn -Prelease install: with what a repository wants besides the jar. -->
     <profile>
       <id>release</id>

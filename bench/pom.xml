@@ -14,6 +14,7 @@
 
   <properties>
     <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <jmh.version>1.37</jmh.version>
   </properties>
 
   <dependencies>
@@ -44,10 +45,12 @@
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-core</artifactId>
+      <version>${jmh.version}</version>
     </dependency>
     <dependency>
       <groupId>tools.profiler</groupId>
       <artifactId>async-profiler</artifactId>
+      <version>4.6</version>
     </dependency>
   </dependencies>
 

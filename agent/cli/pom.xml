@@ -76,7 +76,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <version>${license-maven-plugin.version}</version>
+        <version>2.7.0</version>
         <executions>
           <execution>
             <id>third-party</id>
@@ -97,7 +97,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>${cyclonedx-maven-plugin.version}</version>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <id>sbom</id>

@@ -48,6 +48,7 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
+      <version>${micrometer.version}</version>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -69,6 +70,7 @@
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
+      <version>3.6.2</version>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>

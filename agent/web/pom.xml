@@ -11,17 +11,17 @@
 
   <artifactId>hearsay-web</artifactId>
   <name>Hearsay web</name>
-  <description>The core and the simulator in JavaScript, and a check that they behave there as on the JVM.</description>
-
+  <description>The pages: dashboard, lab and manual.</description>
 
   <properties>
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <commonmark.version>0.27.0</commonmark.version>
   </properties>
 
   <dependencies>
+    <!-- The site serves its engine.js. -->
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-sim</artifactId>
+      <artifactId>hearsay-lab</artifactId>
     </dependency>
     <!-- Two files of it are part of the site. -->
     <dependency>
@@ -32,23 +32,22 @@
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
       <artifactId>commonmark-ext-heading-anchor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.teavm</groupId>
-      <artifactId>teavm-classlib</artifactId>
-      <scope>provided</scope>
+      <version>${commonmark.version}</version>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-experiment</artifactId>
+      <artifactId>hearsay-lab</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -81,29 +80,5 @@
         </includes>
       </resource>
     </resources>
-    <plugins>
-      <plugin>
-        <groupId>org.teavm</groupId>
-        <artifactId>teavm-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>to-javascript</id>
-            <goals>
-              <goal>compile</goal>
-            </goals>
-            <phase>process-classes</phase>
-            <configuration>
-              <mainClass>dev.hearsay.web.lab.Lab</mainClass>
-              <targetType>JAVASCRIPT</targetType>
-              <targetDirectory>${project.build.outputDirectory}/dev/hearsay/web/site/engine</targetDirectory>
-              <targetFileName>engine.js</targetFileName>
-              <jsModuleType>ES2015</jsModuleType>
-              <minifying>true</minifying>
-              <optimizationLevel>ADVANCED</optimizationLevel>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 </project>

@@ -1,6 +1,6 @@
 # A sweep in ten shards, as an Indexed Job: each pod does every tenth run and writes its own file into a volume that all share.
 #
-#   1. Build the image (deploy/Dockerfile), push it to a registry of yours, and put its name below.
+#   1. Build the image (deploy/image/build), push it to a registry of yours, and put its name below.
 #   2. Put the scenario into a ConfigMap:   kubectl create configmap hearsay-scenario --from-file=scenario.yaml=mine.yaml
 #   3. Give the claim a storage class that many nodes can write to (ReadWriteMany), and enough room: about 3 kB a run.
 #   4. kubectl apply -f deploy/kubernetes/sweep-job.yaml

@@ -37,7 +37,7 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-      <version>${commons-compress.version}</version>
+      <version>1.28.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -121,6 +121,7 @@
       <plugin>
         <groupId>org.vafer</groupId>
         <artifactId>jdeb</artifactId>
+        <version>1.15</version>
         <executions>
           <execution>
             <id>debian-package</id>

@@ -23,6 +23,8 @@
     <forkCount>2</forkCount>
     <!-- What Spring Boot 3 manages. Its MVStore cannot write our store. -->
     <h2.of.boot.version>2.3.232</h2.of.boot.version>
+    <!-- Many frameworks bring this line: the library runs on it, too, and net's tests hold it. -->
+    <netty.older.version>4.1.141.Final</netty.older.version>
   </properties>
 
   <dependencies>

@@ -46,11 +46,18 @@
     <dependency>
       <groupId>org.hipparchus</groupId>
       <artifactId>hipparchus-stat</artifactId>
+      <version>4.0.2</version>
     </dependency>
     <!-- One file of it goes into the report. -->
     <dependency>
       <groupId>org.webjars</groupId>
       <artifactId>d3js</artifactId>
+    </dependency>
+    <!-- The lab writes scenario files. -->
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-lab</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.sim.coordinate,dev.hearsay.sim.epidemic,dev.hearsay.sim.spread</internal.packages>
+    <internal.packages>dev.hearsay.sim.epidemic</internal.packages>
     <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
     <test.jit>${test.jit.simulations}</test.jit>
     <second.jdk.skip>false</second.jdk.skip>
@@ -57,6 +57,15 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <systemPropertyVariables>
+            <hearsay.seeds>${hearsay.seeds}</hearsay.seeds>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <archive>
@@ -72,14 +81,8 @@
 
   <profiles>
     <profile>
-      <!-- For several modules at a time, mvn -T 2 -Dsockets.first: the tests over real sockets come before the simulator's, which use every
-           core. It orders the build and gives no classes. -->
-      <id>sockets-first</id>
-      <activation>
-        <property>
-          <name>sockets.first</name>
-        </property>
-      </activation>
+      <!-- The slow tests over real sockets come before the simulator's, which use every core. This orders the build and gives no classes. -->
+      <id>full</id>
       <dependencies>
         <dependency>
           <groupId>dev.hearsay</groupId>

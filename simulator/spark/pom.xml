@@ -23,6 +23,8 @@
       --add-opens=java.base/java.util.concurrent=ALL-UNNAMED
       --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
       --add-opens=java.base/sun.security.action=ALL-UNNAMED</spark.opens>
+    <!-- What that release of Spark has. -->
+    <spark.netty.version>4.1.118.Final</spark.netty.version>
   </properties>
 
   <!-- In the tests Spark's own Netty, as on a cluster; its Scala module of Jackson wants the Jackson that it finds. -->
@@ -30,23 +32,10 @@
     <dependencies>
       <dependency>
         <groupId>io.netty</groupId>
-        <artifactId>netty-transport</artifactId>
+        <artifactId>netty-bom</artifactId>
         <version>${spark.netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-handler</artifactId>
-        <version>${spark.netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http</artifactId>
-        <version>${spark.netty.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.netty</groupId>
-        <artifactId>netty-codec-http2</artifactId>
-        <version>${spark.netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>com.fasterxml.jackson.module</groupId>
@@ -68,6 +57,7 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>
+      <version>4.0.1</version>
       <scope>provided</scope>
       <!-- What a sweep never needs of Spark: 90 MB that a build need not fetch. -->
       <exclusions>

@@ -4,9 +4,9 @@
 
   <!-- No parent, as in an application of yours: nobody manages the versions of Netty, and Maven takes what is nearest, then what is first. -->
   <groupId>dev.hearsay</groupId>
-  <artifactId>hearsay-example-beside-grpc</artifactId>
+  <artifactId>hearsay-beside-grpc</artifactId>
   <version>1.0.0</version>
-  <name>Hearsay example: beside gRPC</name>
+  <name>Hearsay beside gRPC</name>
   <description>An application that has gRPC already, with Netty 4.1; tests only.</description>
 
   <properties>

@@ -32,6 +32,7 @@
     <dependency>
       <groupId>com.code-intelligence</groupId>
       <artifactId>jazzer-junit</artifactId>
+      <version>0.30.0</version>
       <scope>test</scope>
     </dependency>
     <!-- A second opinion on what msgpack is, and what reads the packets that a node sends. -->
@@ -79,7 +80,7 @@
           <skipIfEmpty>true</skipIfEmpty>
         </configuration>
       </plugin>
-      <!-- Beside the classes, so that fuzz/run needs nothing but java. -->
+      <!-- Beside the classes, so that tests/fuzz/run needs nothing but java. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -9,102 +9,19 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>hearsay-tidy</artifactId>
-  <name>Hearsay tidy</name>
-  <description>Tests of the repository itself: direction of dependency, banned APIs, comments, documents, compatibility.</description>
+  <artifactId>hearsay-rules</artifactId>
+  <name>Hearsay rules</name>
+  <description>Tests of the repository itself: direction of dependency, banned APIs, comments, documents.</description>
 
   <properties>
-    <!-- Two JVMs: some of its tests wait for other processes. -->
-    <forkCount>2</forkCount>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
-  <!-- All modules with main classes or packages, so that its tests see what they built. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-bom</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-core</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-wire</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-api</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-node</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-cache</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-sim</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-spring-boot-starter</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-experiment</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-sim-spark</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-web</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-agent</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-packaging</artifactId>
-      <type>pom</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-fuzz</artifactId>
-      <type>pom</type>
+      <artifactId>hearsay-repository</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -113,88 +30,15 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-embedded</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-alertmanager-peer</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-rolling-deploy</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-feature-flags</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-web-shop</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-work-claim</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-dynamo</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- This orders the build: StrangerTest needs the libraries and plugins that it fetches. -->
-    <dependency>
-      <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay-example-spring-orders-boot-3</artifactId>
-      <version>1.0.0</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>${japicmp.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-      <version>${asm.version}</version>
+      <version>1.4.2</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <systemPropertyVariables>
-            <with.sources.and.javadoc>${with.sources.and.javadoc}</with.sources.and.javadoc>
-            <!-- A setting by itself is no text, and surefire takes nothing else. -->
-            <maven.mode>offline=${settings.offline}</maven.mode>
-            <!-- Where Maven has put other libraries: the tests of what is published take them from there. -->
-            <fetched>${settings.localRepository}</fetched>
-          </systemPropertyVariables>
-        </configuration>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -1,8 +1,8 @@
 package dev.hearsay.bench;
 
-import dev.hearsay.sim.coordinate.SerfTrial;
-import dev.hearsay.sim.coordinate.VivaldiSimulation;
-import dev.hearsay.sim.coordinate.VivaldiSimulation.Accuracy;
+import dev.hearsay.bench.coordinate.SerfTrial;
+import dev.hearsay.bench.coordinate.VivaldiSimulation;
+import dev.hearsay.bench.coordinate.VivaldiSimulation.Accuracy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

@@ -79,6 +79,7 @@ public final class Site {
                 for (String path : list(here + "/manual/", "README.md")) {
                     found.put(Manual.isSource(path) ? Manual.pageOf(path) : path, here + "/manual/" + path);
                 }
+                found.put("engine/engine.js", "dev/hearsay/lab/engine.js");
                 String webJar = webJar();
                 found.put("lib/d3.min.js", webJar + "/d3.min.js");
                 found.put("lib/d3.LICENSE.txt", webJar + "/LICENSE");

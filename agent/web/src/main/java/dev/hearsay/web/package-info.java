@@ -1,6 +1,6 @@
 /**
- * What browsers are given: the files of the pages, the engine of the lab ({@link dev.hearsay.web.lab.Lab}), and one small program, which shows that
- * JavaScript gives the same trace as a JVM.
+ * What browsers are given: the dashboard, the lab's pages and the manual. The lab's engine comes from {@code
+ * hearsay-lab}.
  *
  * <p>The pages are plain ES modules, so the build needs no Node toolchain. They display untrusted names and never build
  * markup from strings. Nodes are drawn on a canvas: SVG is too slow for 10,000, and so is WebGL without a graphics

@@ -24,7 +24,7 @@ class ManualTest {
     void a_link_to_a_document_leads_to_its_page_and_one_out_of_the_site_is_text() {
         String page = Manual.page(
                 "docs/lab.html",
-                "# The `lab`\n\n[state](state.md#limits), [readme](../README.md), [page](../index.html), [source](../core/pom.xml), "
+                "# The `lab`\n\n[state](state.md#limits), [readme](../README.md), [page](../index.html), [source](../library/core/pom.xml), "
                         + "[Keep a Changelog](https://keepachangelog.com)\n",
                 PAGES);
         assertTrue(page.contains("<a href=\"state.html#limits\">state</a>"), page);

@@ -1,5 +1,6 @@
 package dev.hearsay.web;
 
+import dev.hearsay.lab.NodeJs;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -1,6 +1,6 @@
-package dev.hearsay.sim.coordinate;
+package dev.hearsay.bench.coordinate;
 
-import dev.hearsay.sim.coordinate.VivaldiSimulation.Accuracy;
+import dev.hearsay.bench.coordinate.VivaldiSimulation.Accuracy;
 import java.time.Duration;
 
 /**

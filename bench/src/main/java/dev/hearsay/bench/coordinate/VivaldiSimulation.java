@@ -1,4 +1,4 @@
-package dev.hearsay.sim.coordinate;
+package dev.hearsay.bench.coordinate;
 
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.coordinate.Coordinate;

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.coordinate;
+package dev.hearsay.bench.coordinate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -21,7 +21,7 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.junit.jupiter.api.Test;
 
-/** What the packages have in them, so that nothing goes missing. {@code packaging/check} installs and uses them. */
+/** What the packages have in them, so that nothing goes missing. {@code deploy/packaging/check} installs and uses them. */
 class PackagesIT {
     private static final String PAGES = "share/man/man1/";
 

@@ -1,6 +1,5 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
-import dev.hearsay.web.TenNodes;
 import org.teavm.jso.JSExport;
 
 /** What the module {@code engine/engine.js} exports. */

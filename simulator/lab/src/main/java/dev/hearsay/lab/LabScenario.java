@@ -1,6 +1,6 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
-import dev.hearsay.web.lab.LabAction.Deed;
+import dev.hearsay.lab.LabAction.Deed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

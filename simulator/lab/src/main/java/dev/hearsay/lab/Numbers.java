@@ -1,4 +1,4 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
 /** Numbers as text, equal on a JVM and in a browser, which write decimals differently. */
 final class Numbers {

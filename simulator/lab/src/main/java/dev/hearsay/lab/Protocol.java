@@ -1,4 +1,4 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;

@@ -1,4 +1,4 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;

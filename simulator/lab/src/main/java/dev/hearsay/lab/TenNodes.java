@@ -1,4 +1,4 @@
-package dev.hearsay.web;
+package dev.hearsay.lab;
 
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.Simulation;

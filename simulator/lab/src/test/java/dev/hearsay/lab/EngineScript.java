@@ -1,4 +1,4 @@
-package dev.hearsay.web;
+package dev.hearsay.lab;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The engine as JavaScript, run by Node.js. */
-public final class EngineScript {
+final class EngineScript {
     /** What the build has made. */
-    public static final Path SCRIPT =
-            Path.of("target", "classes", "dev", "hearsay", "web", "site", "engine", "engine.js");
+    static final Path SCRIPT =
+            Path.of("target", "classes", "dev", "hearsay", "lab", "engine.js");
 
     private EngineScript() {}
 
@@ -17,7 +17,7 @@ public final class EngineScript {
      * What a program prints that has the engine's module as {@code engine}. Skips the test, loudly, if Node.js is not installed; fails if the program takes longer
      * than two minutes or does not end well.
      */
-    public static String run(String program) throws IOException, InterruptedException {
+    static String run(String program) throws IOException, InterruptedException {
         NodeJs.required();
         // Node.js takes a file for a module only if its name says so.
         Path folder = Files.createTempDirectory("hearsay-engine");

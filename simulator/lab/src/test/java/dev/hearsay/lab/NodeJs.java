@@ -1,4 +1,4 @@
-package dev.hearsay.web;
+package dev.hearsay.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** JavaScript outside of a browser, for what of it needs none. */
-final class NodeJs {
+public final class NodeJs {
     private static final int MOST_SECONDS = 120;
 
     private NodeJs() {}
 
     /** Skips the test, loudly, if Node.js is not installed. */
-    static void required() throws InterruptedException {
+    public static void required() throws InterruptedException {
         try {
             run(Path.of("."), List.of("node", "--version"));
         } catch (IOException e) {
@@ -31,7 +31,7 @@ final class NodeJs {
     }
 
     /** What the command prints. Fails if it takes longer than two minutes or does not end well. */
-    static String run(Path folder, List<String> command) throws IOException, InterruptedException {
+    public static String run(Path folder, List<String> command) throws IOException, InterruptedException {
         Path output = Files.createTempFile("hearsay-web", ".txt");
         try {
             Process process = new ProcessBuilder(command)
@@ -51,7 +51,7 @@ final class NodeJs {
     }
 
     /** Runs the scripts in {@code folder/tests} with Node's test runner. Fails if one fails, or if there is none. */
-    static void test(Path folder) throws IOException, InterruptedException {
+    public static void test(Path folder) throws IOException, InterruptedException {
         // Without this, Node.js takes files that end in .js for another kind of module than browsers do.
         Files.writeString(folder.resolve("package.json"), "{\"type\":\"module\"}");
         List<String> command = new ArrayList<>(List.of("node", "--test"));
@@ -67,7 +67,7 @@ final class NodeJs {
     }
 
     /** Copies all files of a folder. */
-    static void copy(Path from, Path to) throws IOException {
+    public static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path target = to.resolve(from.relativize(file).toString());

@@ -1,8 +1,7 @@
-package dev.hearsay.web.lab;
+package dev.hearsay.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.web.EngineScript;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

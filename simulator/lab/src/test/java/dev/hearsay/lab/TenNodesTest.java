@@ -1,4 +1,4 @@
-package dev.hearsay.web;
+package dev.hearsay.lab;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

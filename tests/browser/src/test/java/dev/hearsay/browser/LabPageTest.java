@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
-import dev.hearsay.web.lab.Lab;
-import dev.hearsay.web.lab.Run;
+import dev.hearsay.lab.Lab;
+import dev.hearsay.lab.Run;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;

@@ -1,10 +1,10 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

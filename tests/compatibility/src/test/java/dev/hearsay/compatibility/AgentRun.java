@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.fail;
 
@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 /** What a release offered, as data: a folder written once, from a checkout of that release, and then never changed. */
 final class Baseline {
     /** From the root of the repository. */
-    static final String FOLDER = "tidy/src/test/resources/compatibility/";
+    static final String FOLDER = "tests/compatibility/src/test/resources/compatibility/";
 
     /** The modules with classes that programs may use, by folder. */
     static final List<String> LIBRARIES =
-            List.of("core", "wire", "api", "net", "sim", "cache", "sim-spark", "spring-boot-starter");
+            List.of("library/core", "library/wire", "library/api", "library/net", "simulator/sim", "simulator/spark", "integrations/cache", "integrations/spring-boot-starter");
 
     private Baseline() {}
 
@@ -30,7 +30,7 @@ final class Baseline {
         for (String module : LIBRARIES) {
             Map<String, byte[]> own = new TreeMap<>(signatures);
             own.keySet().retainAll(ClassFiles.in(compiled(checkout, module)).keySet());
-            Files.write(release.resolve(module + ".jar"), ClassFiles.pack(own));
+            Files.write(release.resolve(Path.of(module).getFileName() + ".jar"), ClassFiles.pack(own));
         }
     }
 

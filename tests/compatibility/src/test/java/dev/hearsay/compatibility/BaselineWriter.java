@@ -1,6 +1,6 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

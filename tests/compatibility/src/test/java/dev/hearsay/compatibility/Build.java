@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -23,7 +23,7 @@ record Build(ClassLoader classes, String classPath) {
 
     /** That of a checkout, whose {@code hearsay.jar} is built. */
     static Build of(Path checkout) throws IOException {
-        Path jar = checkout.resolve("agent/target/hearsay.jar");
+        Path jar = checkout.resolve("agent/cli/target/hearsay.jar");
         if (!Files.isRegularFile(jar)) {
             throw new IOException("there is no " + jar + ": build that release first, with ./hearsay version");
         }

@@ -1,10 +1,10 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hearsay.tidy.Repository;
-import dev.hearsay.tidy.Repository.TextFile;
-import dev.hearsay.tidy.release.Library;
+import dev.hearsay.repository.Repository;
+import dev.hearsay.repository.Repository.TextFile;
+import dev.hearsay.release.Library;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;

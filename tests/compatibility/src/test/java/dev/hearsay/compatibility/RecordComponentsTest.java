@@ -1,8 +1,8 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
-import dev.hearsay.tidy.compatibility.PublicTypes.Use;
+import dev.hearsay.compatibility.PublicTypes.Use;
 import japicmp.cmp.JApiCmpArchive;
 import japicmp.cmp.JarArchiveComparator;
 import japicmp.cmp.JarArchiveComparatorOptions;

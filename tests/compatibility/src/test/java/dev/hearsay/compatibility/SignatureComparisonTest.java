@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,9 +1,9 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearsay.tidy.Repository;
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository;
+import dev.hearsay.repository.Repository.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

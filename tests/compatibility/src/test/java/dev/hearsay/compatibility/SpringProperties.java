@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -14,7 +14,7 @@ final class SpringProperties {
 
     static Set<String> of(Path checkout) throws IOException {
         Set<String> lines = new TreeSet<>();
-        for (String module : List.of("spring-boot-starter", "cache")) {
+        for (String module : List.of("integrations/spring-boot-starter", "integrations/cache")) {
             Path metadata = checkout.resolve(module + "/target/classes/META-INF/spring-configuration-metadata.json");
             for (JsonNode property :
                     new ObjectMapper().readTree(metadata.toFile()).path("properties")) {

@@ -3,4 +3,4 @@
  * classes, commands, HTTP, settings and figures. {@code docs/compatibility.md} is the page about it.
  */
 @org.jspecify.annotations.NullMarked
-package dev.hearsay.tidy.compatibility;
+package dev.hearsay.compatibility;

@@ -1,8 +1,8 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;

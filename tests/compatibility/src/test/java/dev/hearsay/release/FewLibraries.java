@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;

@@ -1,6 +1,6 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,11 +26,11 @@ public record Library(String artifact, String version, Path target) {
     public static List<Library> published(Repository repository) {
         String version = version(repository);
         List<Library> published = new ArrayList<>();
-        published.add(new Library(BOM, version, repository.root().resolve("bom/target")));
-        Matcher listed = LISTED.matcher(repository.read("bom/pom.xml"));
+        published.add(new Library(BOM, version, repository.root().resolve("library/bom/target")));
+        Matcher listed = LISTED.matcher(repository.read("library/bom/pom.xml"));
         while (listed.find()) {
             String artifact = listed.group(1);
-            String module = artifact.equals("hearsay") ? "net" : artifact.substring("hearsay-".length());
+            String module = repository.module(artifact);
             published.add(new Library(
                     artifact, version, repository.root().resolve(module).resolve("target")));
         }

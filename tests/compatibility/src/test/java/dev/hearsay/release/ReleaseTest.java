@@ -1,11 +1,11 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ class ReleaseTest {
             List.of("name", "description", "url", "licenses", "developers", "scm", "groupId", "artifactId", "version");
 
     private static final Pattern HEARSAY_VERSION = Pattern.compile(
-            "<artifactId>hearsay(?!-example|-bench-|-clients-)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
+            "<artifactId>hearsay(?!-example|-beside-|-bench-|-clients-)[\\w-]*</artifactId>\\s*<version>([^<]*)|dev\\.hearsay:hearsay[\\w-]*:([\\w.-]+)|<hearsay\\.version>([^<]*)");
 
     /** {@code ... (io.netty:netty-common:4.2.20.Final - https://netty.io)} */
     private static final Pattern THIRD_PARTY = Pattern.compile("\\(([\\w.-]+:[\\w.-]+:[\\w.-]+) - [^)]*\\)");
@@ -61,7 +61,7 @@ class ReleaseTest {
                 new TreeSet<>(
                         published.stream().map(library -> "" + library.target()).toList()),
                 deployed,
-                "the modules with maven.deploy.skip=false, and those that bom/pom.xml lists");
+                "the modules with maven.deploy.skip=false, and those that library/bom/pom.xml lists");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ReleaseTest {
     @Test
     void the_program_names_the_libraries_in_it() throws IOException {
         try (JarFile jar = new JarFile(
-                repository.root().resolve("agent/target/hearsay.jar").toFile())) {
+                repository.root().resolve("agent/cli/target/hearsay.jar").toFile())) {
             Set<String> forPeople = found(THIRD_PARTY, text(jar, "META-INF/THIRD-PARTY.txt"));
             assertTrue(
                     forPeople.size() > 20 && forPeople.toString().contains("io.netty:netty-common:"),

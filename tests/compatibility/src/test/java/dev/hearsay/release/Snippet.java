@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import java.util.List;
 import java.util.regex.Matcher;

@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,10 +1,10 @@
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hearsay.tidy.Repository;
+import dev.hearsay.repository.Repository;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

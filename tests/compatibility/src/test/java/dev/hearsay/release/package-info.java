@@ -1,2 +1,2 @@
 /** What is published: whether it is complete, and whether it works for somebody who has nothing else. */
-package dev.hearsay.tidy.release;
+package dev.hearsay.release;

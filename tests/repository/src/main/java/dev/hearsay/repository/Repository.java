@@ -1,4 +1,4 @@
-package dev.hearsay.tidy;
+package dev.hearsay.repository;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,10 +20,11 @@ import java.util.regex.Pattern;
 public final class Repository {
     private static final Set<String> NOT_OURS = Set.of(".git", "target", "node_modules", ".idea", ".vscode");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern ARTIFACT = Pattern.compile("(?m)^  <artifactId>([^<]+)</artifactId>");
 
     private final Path root;
 
-    Repository(Path root) {
+    private Repository(Path root) {
         this.root = root;
     }
 
@@ -42,14 +43,27 @@ public final class Repository {
         return root;
     }
 
-    /** The folders of the reactor's modules, in its order; without those that only a profile adds. */
+    /** The folders of the reactor's modules, with those of the profile {@code full}. The members of other systems are left out. */
     public List<String> modules() {
         List<String> modules = new ArrayList<>();
-        Matcher matcher = MODULE.matcher(read("pom.xml").split("</modules>", 2)[0]);
+        Matcher matcher = MODULE.matcher(read("pom.xml").split("<id>peers</id>", 2)[0]);
         while (matcher.find()) {
             modules.add(matcher.group(1));
         }
         return modules;
+    }
+
+    /** Returns the artifact id of the module in that folder. */
+    public String artifact(String module) {
+        return ARTIFACT.matcher(read(module + "/pom.xml")).results().findFirst().orElseThrow().group(1);
+    }
+
+    /** Returns the folder of the module that builds that artifact. */
+    public String module(String artifact) {
+        return modules().stream()
+                .filter(module -> artifact(module).equals(artifact))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("no module builds " + artifact));
     }
 
     /** Whether a module is built as the others are. An example with a parent of its own is a program as its users have it. */
@@ -58,14 +72,14 @@ public final class Repository {
     }
 
     /** The Java files of a module below {@code src/main/java} or {@code src/test/java}. */
-    List<TextFile> java(String module, String sourceSet) {
+    public List<TextFile> java(String module, String sourceSet) {
         return files(root.resolve(module).resolve("src").resolve(sourceSet).resolve("java")).stream()
                 .filter(f -> f.path().endsWith(".java"))
                 .toList();
     }
 
     /** The Java files of all modules, tests included. */
-    List<TextFile> allJava() {
+    public List<TextFile> allJava() {
         return text().stream().filter(f -> f.path().endsWith(".java")).toList();
     }
 
@@ -130,7 +144,7 @@ public final class Repository {
             return content.lines().toList();
         }
 
-        String name() {
+        public String name() {
             return path.substring(path.lastIndexOf('/') + 1);
         }
     }

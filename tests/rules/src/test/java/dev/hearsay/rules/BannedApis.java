@@ -1,4 +1,4 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import com.tngtech.archunit.core.domain.AccessTarget;
 import com.tngtech.archunit.core.domain.Dependency;

@@ -1,4 +1,4 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.hearsay.tidy.samples.Sins;
+import dev.hearsay.rules.samples.Sins;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,6 +1,6 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

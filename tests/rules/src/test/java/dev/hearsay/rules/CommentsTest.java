@@ -1,9 +1,9 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,6 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
+
+import static java.util.Map.entry;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -15,8 +17,28 @@ import java.util.TreeSet;
 
 /** Who may use whom: between modules, and between the packages of the core. */
 final class Direction {
-    /** A module, and those it may use. ARCHITECTURE.md draws the same picture; nothing uses what stands under "any". */
-    static final Map<String, Set<String>> MODULES = modules();
+    /**
+     * Each module of the product, and the modules directly below it. A module may use those and whatever they may use.
+     * ARCHITECTURE.md draws the same picture.
+     */
+    private static final Map<String, Set<String>> BELOW = Map.ofEntries(
+            entry("library/core", Set.of()),
+            entry("library/wire", Set.of("library/core")),
+            entry("library/api", Set.of("library/wire")),
+            entry("library/node", Set.of("library/api")),
+            entry("library/net", Set.of("library/node")),
+            entry("integrations/cache", Set.of("library/node")),
+            entry("integrations/spring-boot-starter", Set.of("library/net")),
+            entry("simulator/sim", Set.of("library/node")),
+            entry("simulator/lab", Set.of("simulator/sim")),
+            entry("simulator/experiment", Set.of("simulator/sim", "integrations/cache")),
+            entry("simulator/spark", Set.of("simulator/experiment")),
+            entry("agent/web", Set.of()),
+            entry("agent/server", Set.of("library/net", "agent/web", "simulator/experiment")),
+            entry("agent/cli", Set.of("agent/server", "simulator/experiment")));
+
+    /** Examples stand on what is published. */
+    private static final Set<String> BELOW_EXAMPLES = Set.of("integrations/spring-boot-starter", "simulator/sim");
 
     /**
      * The components of the core, each allowed to use those before it. They share the vocabulary in {@code dev.hearsay.core};
@@ -36,71 +58,17 @@ final class Direction {
 
     private Direction() {}
 
-    private static Map<String, Set<String>> modules() {
-        Map<String, Set<String>> allowed = new LinkedHashMap<>();
-        allowed.put("core", Set.of());
-        allowed.put("wire", Set.of("core"));
-        allowed.put("api", Set.of("core", "wire"));
-        allowed.put("net", Set.of("core", "wire", "api"));
-        allowed.put("sim", Set.of("core", "wire", "api"));
-        allowed.put("cache", Set.of("core", "wire", "api", "net", "sim"));
-        allowed.put("experiment", Set.of("core", "wire", "api", "sim", "cache"));
-        allowed.put("sim-spark", Set.of("core", "wire", "api", "sim", "experiment"));
-        allowed.put("web", Set.of("core", "wire", "api", "sim"));
-        allowed.put("agent", Set.of("core", "wire", "api", "net", "sim", "experiment", "web"));
-        allowed.put("browser", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
-        allowed.put("hosts", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
-        allowed.put("clients", Set.of("core", "wire", "api", "net", "agent"));
-        allowed.put("fuzz", Set.of("core", "wire", "api", "net", "sim", "experiment", "web", "agent"));
-        allowed.put("examples/embedded", Set.of("core", "wire", "api", "net"));
-        allowed.put("examples/alertmanager-peer", Set.of("core", "wire", "api", "net"));
-        allowed.put("examples/rolling-deploy", Set.of("core", "wire", "api", "net"));
-        allowed.put("examples/work-claim", Set.of("core", "wire", "api", "net", "sim"));
-        allowed.put("examples/dynamo", Set.of("core", "wire", "api", "net", "sim"));
-        allowed.put("examples/feature-flags", Set.of("core", "wire", "api", "net"));
-        allowed.put("examples/web-shop", Set.of("core", "wire", "api", "net"));
-        allowed.put("spring-boot-starter", Set.of("core", "wire", "api", "net"));
-        // Both builds have the same classes, and the later one counts as their home.
-        Set<String> orders =
-                Set.of("core", "wire", "api", "net", "spring-boot-starter", "examples/spring-orders/boot-3");
-        allowed.put("examples/spring-orders", orders);
-        allowed.put("examples/spring-orders/boot-3", orders);
-        allowed.put("examples/beside-grpc", Set.of("core", "wire", "api", "net"));
-        allowed.put(
-                "bench",
-                Set.of(
-                        "core",
-                        "wire",
-                        "api",
-                        "net",
-                        "sim",
-                        "experiment",
-                        "web",
-                        "agent",
-                        "cache",
-                        "examples/embedded"));
-        allowed.put(
-                "tidy",
-                Set.of(
-                        "core",
-                        "wire",
-                        "api",
-                        "net",
-                        "sim",
-                        "cache",
-                        "experiment",
-                        "sim-spark",
-                        "web",
-                        "agent",
-                        "examples/embedded",
-                        "examples/alertmanager-peer",
-                        "examples/rolling-deploy",
-                        "examples/work-claim",
-                        "examples/dynamo",
-                        "examples/feature-flags",
-                        "examples/web-shop",
-                        "bench"));
-        return allowed;
+    /** Returns all that a module may use, or null if it has no place. Benchmarks and tests may use the whole product. */
+    private static Set<String> allowed(String module) {
+        Set<String> direct = module.startsWith("examples/")
+                ? BELOW_EXAMPLES
+                : module.equals("bench") || module.startsWith("tests/") ? BELOW.keySet() : BELOW.get(module);
+        if (direct == null) {
+            return null;
+        }
+        Set<String> all = new TreeSet<>(direct);
+        direct.forEach(below -> all.addAll(allowed(below)));
+        return all;
     }
 
     /** Checks what the classes of each module use. */
@@ -109,13 +77,15 @@ final class Direction {
         Map<String, String> homes = new TreeMap<>();
         classesByModule.forEach((module, classes) -> classes.forEach(c -> homes.put(c.getName(), module)));
         classesByModule.forEach((module, classes) -> {
-            Set<String> allowed = MODULES.get(module);
+            Set<String> allowed = allowed(module);
             if (allowed == null) {
                 problems.add("module " + module
                         + " is not in the table of directions: say there what it may use, and draw it "
                         + "in ARCHITECTURE.md.");
                 return;
             }
+            // Two builds of one example have the same classes.
+            classes.forEach(c -> homes.put(c.getName(), module));
             Set<String> seen = new LinkedHashSet<>();
             for (JavaClass type : classes) {
                 for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
@@ -133,13 +103,13 @@ final class Direction {
     }
 
     private static String why(String module, String home) {
-        if (module.equals("core")) {
+        if (module.equals("library/core")) {
             return "the core depends on nothing, so that any driver can run it; give it what it needs as an argument.";
         }
-        if (Set.of("net", "sim").equals(Set.of(module, home))) {
+        if (Set.of("library/net", "simulator/sim").equals(Set.of(module, home))) {
             return "the two drivers never meet: both stand on core.Outbox and api.Cluster, and what they share belongs below.";
         }
-        return module + " may use only " + MODULES.get(module)
+        return module + " may use only " + allowed(module)
                 + "; turn the dependency round, or move what both need down.";
     }
 

@@ -1,11 +1,11 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.hearsay.tidy.samples.Sins;
+import dev.hearsay.rules.samples.Sins;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,27 +29,37 @@ class DirectionTest {
 
     @Test
     void aModuleThatUsesOneAboveItIsToldSo() {
-        List<String> problems = Direction.betweenModules(Map.of("wire", user, "agent", used));
+        List<String> problems = Direction.betweenModules(Map.of("library/wire", user, "agent/cli", used));
         assertTrue(
                 problems.contains(
-                        "dev.hearsay.tidy.DirectionTest (wire) uses dev.hearsay.tidy.samples.Sins (agent): wire may use "
-                                + "only [core]; turn the dependency round, or move what both need down."),
+                        "dev.hearsay.rules.DirectionTest (library/wire) uses dev.hearsay.rules.samples.Sins (agent/cli): library/wire may use "
+                                + "only [library/core]; turn the dependency round, or move what both need down."),
                 problems::toString);
     }
 
     @Test
     void theDriversMustNotMeetInEitherDirection() {
-        assertTrue(Direction.betweenModules(Map.of("net", user, "sim", used))
+        assertTrue(Direction.betweenModules(Map.of("library/net", user, "simulator/sim", used))
                 .get(0)
                 .contains("the two drivers never meet"));
-        assertTrue(Direction.betweenModules(Map.of("sim", user, "net", used))
+        assertTrue(Direction.betweenModules(Map.of("simulator/sim", user, "library/net", used))
                 .get(0)
                 .contains("the two drivers never meet"));
     }
 
     @Test
     void aModuleMayUseThoseBelowIt() {
-        assertEquals(List.of(), Direction.betweenModules(Map.of("agent", user, "core", used)));
+        assertEquals(List.of(), Direction.betweenModules(Map.of("agent/cli", user, "library/core", used)));
+    }
+
+    @Test
+    void anExampleUsesNeitherTheAgentNorABenchmark() {
+        assertEquals(List.of(), Direction.betweenModules(Map.of("examples/new", user, "library/net", used)));
+        for (String module : List.of("agent/cli", "bench")) {
+            assertTrue(Direction.betweenModules(Map.of("examples/new", user, module, used))
+                    .get(0)
+                    .contains("examples/new may use only"));
+        }
     }
 
     @Test

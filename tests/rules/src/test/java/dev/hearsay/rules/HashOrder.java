@@ -1,4 +1,4 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.EnhancedForLoopTree;
@@ -10,7 +10,7 @@ import com.sun.source.tree.ParameterizedTypeTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

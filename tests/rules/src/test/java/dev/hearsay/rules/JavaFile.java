@@ -1,11 +1,11 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;

@@ -1,8 +1,8 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

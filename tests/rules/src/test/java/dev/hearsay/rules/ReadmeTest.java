@@ -1,8 +1,9 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.repository.Repository;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Path;

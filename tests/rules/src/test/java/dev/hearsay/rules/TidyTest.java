@@ -1,13 +1,14 @@
-package dev.hearsay.tidy;
+package dev.hearsay.rules;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.hearsay.repository.Repository;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import dev.hearsay.tidy.Repository.TextFile;
+import dev.hearsay.repository.Repository.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -35,33 +36,35 @@ class TidyTest {
 
     @Test
     void theCoresComponentsCallEachOtherInOneDirection() {
-        none(Direction.insideCore(classes("core")));
+        none(Direction.insideCore(classes("library/core")));
     }
 
     @Test
     void noClassesOfTheCoreInDifferentPackagesNeedEachOther() {
-        none(Direction.circlesInCore(classes("core")));
+        none(Direction.circlesInCore(classes("library/core")));
     }
 
     @Test
     void theCoreTouchesNoClockNoChanceAndNoOutside() {
-        none(BannedApis.check(classes("core")));
+        none(BannedApis.check(classes("library/core")));
     }
 
     @Test
     void theSimulatorsEngineTouchesNoClockNoChanceAndNoOutside() {
-        none(BannedApis.check(classes("sim").that(DescribedPredicate.not(FIXTURE))));
+        none(BannedApis.check(classes("simulator/sim").that(DescribedPredicate.not(FIXTURE))));
+        none(BannedApis.check(classes("simulator/lab").that(JavaClass.Predicates.resideInAPackage("..spread"))));
     }
 
     @Test
     void whatApplicationsAreTestedWithReadsNoClockAndHasNoChanceOrOrderOfItsOwn() {
-        none(BannedApis.checkFixture(classes("sim").that(FIXTURE)));
+        none(BannedApis.checkFixture(classes("simulator/sim").that(FIXTURE)));
     }
 
     @Test
     void noTraceHangsOnTheOrderOfAHashContainer() {
-        none(HashOrder.check(repository.java("core", "main")));
-        none(HashOrder.check(repository.java("sim", "main")));
+        none(HashOrder.check(repository.java("library/core", "main")));
+        none(HashOrder.check(repository.java("simulator/sim", "main")));
+        none(HashOrder.check(repository.java("simulator/lab", "main")));
     }
 
     @Test
@@ -103,26 +106,22 @@ class TidyTest {
     }
 
     @Test
-    void tidySeesEveryModuleWithMainClasses() {
-        String pom = repository.read("tidy/pom.xml");
+    void everyModuleWithMainClassesIsBuiltBeforeTheseTests() {
+        String pom = repository.read("tests/repository/pom.xml") + repository.read("tests/rules/pom.xml");
         // The libraries of a program with a parent of its own would mix with ours; its place in the list of modules has
         // to do.
         none(repository.modules().stream()
-                .filter(module -> repository.isOurs(module) && !module.equals("tidy"))
+                .filter(module -> repository.isOurs(module))
                 .filter(module ->
                         Files.isDirectory(repository.root().resolve(module).resolve("src/main")))
-                .filter(module -> !pom.contains("<artifactId>" + artifact(module) + "</artifactId>"))
+                .filter(module -> !pom.contains("<artifactId>" + repository.artifact(module) + "</artifactId>"))
                 .map(module ->
-                        "tidy does not depend on " + module + ": it may then be built before it and judge old classes.")
+                        "tests/repository does not depend on " + module + ", so these tests may judge old classes.")
                 .toList());
     }
 
     private List<TextFile> markdown() {
         return repository.text().stream().filter(f -> f.path().endsWith(".md")).toList();
-    }
-
-    private static String artifact(String module) {
-        return module.equals("net") ? "hearsay" : "hearsay-" + module.replace("examples/", "example-");
     }
 
     private Map<String, JavaClasses> classesByModule() {

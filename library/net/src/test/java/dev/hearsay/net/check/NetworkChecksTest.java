@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The test plays the server, byte by byte. examples/beside-grpc checks a real gRPC server. */
+/** The test plays the server, byte by byte. tests/beside-grpc checks a real gRPC server. */
 @Timeout(60)
 class NetworkChecksTest {
     private static final Duration LONG = Duration.ofMinutes(5);

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
@@ -19,7 +19,7 @@ import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateVitals;
 import dev.hearsay.core.state.Write;
-import dev.hearsay.sim.spread.SpreadListener.Standing;
+import dev.hearsay.lab.spread.SpreadListener.Standing;
 import dev.hearsay.wire.MemberlistSizes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

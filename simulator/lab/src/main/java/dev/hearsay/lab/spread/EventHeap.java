@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import java.util.Arrays;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import dev.hearsay.sim.Latency;
 import java.util.Arrays;

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 /** Hears what happens while time passes in a {@link SpreadRun}. It may read the run, but not change it. Times are virtual nanoseconds, whole
  * numbers. */

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 /**
  * What a run has done since it began, all nodes together.

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 /**
  * A hash of a sequence of numbers, 64 bits from two of 32 that mix differently (the steps of MurmurHash3, Appleby 2011): a browser has no multiplication of 64 bits

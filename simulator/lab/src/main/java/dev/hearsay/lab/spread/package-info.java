@@ -1,5 +1,5 @@
 /**
- * How one entry of the shared state spreads among many nodes: {@link dev.hearsay.sim.spread.EntrySpread} is the way in.
+ * How one entry of the shared state spreads among many nodes: {@link dev.hearsay.lab.spread.EntrySpread} is the way in.
  *
  * <p>A node here is the component of the core that shares state, {@link dev.hearsay.core.state.SharedState}, and nothing else: so every
  * decision about the entry is that of production, in each of its modes, and there is room for tens of thousands of nodes where whole ones
@@ -8,10 +8,8 @@
  *
  * <p>Time is virtual, a packet's latency and fate are a hash of seed, sender, receiver and number, and nothing is left to chance, as in
  * the whole simulator: one seed gives one trace, on every JVM and in a browser.
- *
- * <p><b>Internal:</b> it may change in any release.
  */
 @NullMarked
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import org.jspecify.annotations.NullMarked;

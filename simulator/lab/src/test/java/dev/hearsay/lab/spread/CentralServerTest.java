@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.sim.Latency;
-import dev.hearsay.sim.spread.SpreadListener.Standing;
+import dev.hearsay.lab.spread.SpreadListener.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,8 +10,8 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
-import dev.hearsay.sim.spread.SpreadListener.ProcessState;
-import dev.hearsay.sim.spread.SpreadListener.Standing;
+import dev.hearsay.lab.spread.SpreadListener.ProcessState;
+import dev.hearsay.lab.spread.SpreadListener.Standing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.hearsay.sim.spread;
+package dev.hearsay.lab.spread;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Serf's command line and ours, each against an agent of Serf's and one of ours; {@code agent/conformance} prints it. */
+/** Serf's command line and ours, each against an agent of Serf's and one of ours; {@code tests/conformance/run} prints it. */
 class ConformanceTest {
     private static final Pattern LISTED = Pattern.compile("(?m)^\\| `([a-z-]+)` \\|");
 

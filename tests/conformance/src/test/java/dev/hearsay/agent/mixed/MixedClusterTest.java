@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * Our agents and the real Serf's in one cluster, in the four combinations of encryption and compression. The short form: a
  * fixed sequence, so that it is about the agents whether it passes, not about luck. The long form is
- * {@code agent/mixed-cluster}.
+ * {@code tests/conformance/mixed-cluster}.
  */
 @Timeout(300)
 class MixedClusterTest {

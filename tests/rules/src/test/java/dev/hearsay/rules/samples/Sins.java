@@ -1,4 +1,4 @@
-package dev.hearsay.tidy.samples;
+package dev.hearsay.rules.samples;
 
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

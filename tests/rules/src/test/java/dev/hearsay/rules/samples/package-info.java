@@ -1,2 +1,2 @@
 /** Small classes that do what the house forbids, so that each rule is seen to fail. */
-package dev.hearsay.tidy.samples;
+package dev.hearsay.rules.samples;
