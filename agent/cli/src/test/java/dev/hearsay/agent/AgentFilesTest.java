@@ -12,12 +12,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Agents with files: configuration that is read again, tags and keys that are kept. */
 @Timeout(120)
+@Tag("slow")
 class AgentFilesTest {
     private static final Duration BOUND = Duration.ofSeconds(40);
     private static final String HOST = "127.91.29.1";

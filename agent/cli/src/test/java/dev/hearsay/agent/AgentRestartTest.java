@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.rpc.RpcMember;
 import dev.hearsay.net.Await;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 /** Real agents that are ended with TERM, as systemd does it, and started again. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(180)
+@Tag("slow")
 class AgentRestartTest {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final String FIRST = "127.91.60.1";

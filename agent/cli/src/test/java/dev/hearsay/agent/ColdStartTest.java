@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three real agents are killed, and start again three hours later in random order, up to two of them on empty disks. No key is lost, and
  * none comes back. {@code -Dhearsay.coldStarts=50} runs longer, {@code -Dhearsay.seed} differently, and {@code -Dhearsay.jar} another build.
  */
+@Tag("slow")
 class ColdStartTest {
     private static final int STARTS = Integer.getInteger("hearsay.coldStarts", 2);
     private static final long SEED = Long.getLong("hearsay.seed", 1);

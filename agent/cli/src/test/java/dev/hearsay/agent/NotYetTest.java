@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What each interface of a real agent says before it has the cluster's data. */
 @EnabledOnOs(OS.LINUX)
 @Timeout(240)
+@Tag("slow")
 class NotYetTest {
     private static final Duration BOUND = Duration.ofSeconds(60);
     private static final String HOST = "127.0.74.1";

@@ -8,9 +8,11 @@ import dev.hearsay.experiment.lifeguard.Anomaly;
 import dev.hearsay.experiment.lifeguard.Variant;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The small form of Lifeguard's experiment: fixed seeds, virtual time. */
+@Tag("slow")
 class LifeguardTest {
     private static final List<Anomaly> ANOMALIES =
             List.of(new Anomaly(32, 8, 16_384, 1_024, 60), new Anomaly(32, 8, 32_768, 64, 60));

@@ -20,9 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Guard streams over real sockets. That they make a kill known at once, the simulator shows; here, that they are there. */
+@Tag("slow")
 class GuardStreamsOverSocketsTest {
     private final Nodes nodes = Nodes.onOneLoop();
 

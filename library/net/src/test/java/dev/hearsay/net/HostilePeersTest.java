@@ -37,9 +37,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a stranger can do to a node through its real ports. */
+@Tag("slow")
 class HostilePeersTest {
     private static final int HEADERS = 28;
 

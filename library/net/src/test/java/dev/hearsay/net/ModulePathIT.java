@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application with a {@code module-info.java} of its own, and the jars that Maven would give it. */
+@Tag("slow")
 class ModulePathIT {
     private static final String LIBRARIES = System.getProperty("libraries");
     private static final int PATIENCE_SECONDS = 120;

@@ -25,11 +25,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Futures complete whatever an application does in its callbacks, and a callback may wait for them. */
+@Tag("slow")
 class WaitingCallbacksTest {
     private static final int SECONDS = 20;
     private static final byte[] NOTHING = new byte[0];

@@ -2,14 +2,14 @@ package dev.hearsay.lab;
 
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
-import dev.hearsay.sim.Latency;
-import dev.hearsay.sim.Network;
-import dev.hearsay.sim.epidemic.Theory;
 import dev.hearsay.lab.spread.CentralServer;
 import dev.hearsay.lab.spread.EntrySpread;
 import dev.hearsay.lab.spread.SpreadListener;
 import dev.hearsay.lab.spread.SpreadRun;
 import dev.hearsay.lab.spread.SpreadTotals;
+import dev.hearsay.sim.Latency;
+import dev.hearsay.sim.Network;
+import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

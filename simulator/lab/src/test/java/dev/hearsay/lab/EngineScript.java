@@ -8,8 +8,7 @@ import java.util.List;
 /** The engine as JavaScript, run by Node.js. */
 final class EngineScript {
     /** What the build has made. */
-    static final Path SCRIPT =
-            Path.of("target", "classes", "dev", "hearsay", "lab", "engine.js");
+    static final Path SCRIPT = Path.of("target", "classes", "dev", "hearsay", "lab", "engine.js");
 
     private EngineScript() {}
 

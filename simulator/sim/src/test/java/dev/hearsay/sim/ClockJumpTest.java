@@ -16,9 +16,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wall clocks that are set while members write to shared state, or were wrong when a process began. */
+@Tag("slow")
 class ClockJumpTest {
     private static final int SEEDS = 50;
     private static final Duration JUMP = Duration.ofMinutes(10);

@@ -13,12 +13,14 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What users of memberlist and Serf have complained about for years, each under the number where it was asked, each over
  * many seeds, with the {@link Invariants} checked after every event.
  */
+@Tag("slow")
 class ComplaintsTest {
     // The longest suspicion among up to 20 members is 32 s; detection and spreading add a few seconds.
     private static final Duration DETECTED = Duration.ofSeconds(60);

@@ -10,8 +10,10 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CorruptionTest {
     private static final double SHARE = 0.2;
 

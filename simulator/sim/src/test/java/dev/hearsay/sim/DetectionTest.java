@@ -10,9 +10,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How fast one of twenty members is missed, by how it is gone; and who is spared. */
+@Tag("slow")
 class DetectionTest {
     private static final int NODES = 20;
     private static final int VICTIM = 5;

@@ -7,9 +7,11 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Counters.Counter;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Push/pull by differences: nothing is sent when nothing is different, and what is different is found. */
+@Tag("slow")
 class DifferencesTest {
     private static final Duration SETTLED = Duration.ofMinutes(10);
 

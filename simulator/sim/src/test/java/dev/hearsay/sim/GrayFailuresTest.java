@@ -11,6 +11,7 @@ import dev.hearsay.core.membership.Member;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * and stay gone, the healthy stay. The latter the {@link Invariants} check after every event: no healthy member declares
  * another dead. The first node is the faulty one.
  */
+@Tag("slow")
 class GrayFailuresTest {
     private static final int NODES = 20;
     private static final Duration REPAIRED = Duration.ofMinutes(5);

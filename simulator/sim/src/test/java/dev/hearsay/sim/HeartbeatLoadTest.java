@@ -6,9 +6,11 @@ import dev.hearsay.core.Counters.Counter;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What heartbeats cost, and how often they come, as a cluster grows. */
+@Tag("slow")
 class HeartbeatLoadTest {
     private record Load(double bytes, double packets, double gap) {}
 

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Members judged by their heartbeats: van Renesse, Minsky, Hayden 1998, with the phi of Hayashibara et al. 2004. */
+@Tag("slow")
 class HeartbeatsTest {
     private static final Duration SETTLED = Duration.ofSeconds(90);
     private static final double LN_10 = Math.log(10);

@@ -14,9 +14,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How soon news is everywhere, what that costs, and that no kind of news keeps another out. */
+@Tag("slow")
 class NewsTest {
     private static final Duration SOON = Duration.ofSeconds(2);
     private static final Config IMMEDIATE = Config.lan();

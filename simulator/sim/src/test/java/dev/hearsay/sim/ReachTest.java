@@ -6,9 +6,11 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that others do not reach notices it, and nobody else does. */
+@Tag("slow")
 class ReachTest {
     private static final Duration SOON = Duration.ofMinutes(2);
 

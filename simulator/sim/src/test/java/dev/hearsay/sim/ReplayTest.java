@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whoever can see and send packets sends what was said before: without the key, too, because nothing in an encrypted
  * packet says when it was sent.
  */
+@Tag("slow")
 class ReplayTest {
     private static final int SEEDS = 20;
     private static final Duration REPAIRED = Duration.ofMinutes(5);

@@ -7,12 +7,14 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a cluster must go through unharmed, each over many seeds, with the {@link Invariants} checked after every event.
  * Every scenario ends with all survivors agreeing.
  */
+@Tag("slow")
 class ScenarioTest {
     // The longest suspicion among up to 50 members is 41 s; detection and spreading add a few seconds.
     private static final Duration DETECTED = Duration.ofSeconds(60);

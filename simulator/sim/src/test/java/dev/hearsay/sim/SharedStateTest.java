@@ -27,9 +27,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shared state in clusters: how it spreads, and that all come to the same. */
+@Tag("slow")
 class SharedStateTest {
     static Delegate with(StateConfig config) {
         return new Delegate() {

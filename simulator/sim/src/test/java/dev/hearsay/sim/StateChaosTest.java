@@ -20,12 +20,14 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Everything at once: writes of all types while packets are lost, doubled and overtaken, the network breaks in two, processes die and come
  * back, and clocks are wrong. In the end all have the same, nothing that was acknowledged is lost, and nothing that was deleted is back.
  */
+@Tag("slow")
 class StateChaosTest {
     private static final int STEPS = 120;
     private static final Duration STEP = Duration.ofMillis(300);

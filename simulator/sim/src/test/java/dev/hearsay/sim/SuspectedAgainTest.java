@@ -8,9 +8,11 @@ import dev.hearsay.core.Reach;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that others suspect again and again says so, though some of their pings arrive. */
+@Tag("slow")
 class SuspectedAgainTest {
     private static final int NODES = 10;
 

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Serf's user events and queries, in clusters that lose packets, break in two, and forget. */
+@Tag("slow")
 class UserEventsTest {
     private static final Duration PUSH_PULLS = Duration.ofMinutes(3);
 

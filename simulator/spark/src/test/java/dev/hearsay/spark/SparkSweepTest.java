@@ -16,11 +16,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.spark.SparkConf;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** A small real sweep in a Spark of this process, with two executor threads, beside a local one. */
+@Tag("slow")
 class SparkSweepTest {
     private static final String SCENARIO = """
             name: small

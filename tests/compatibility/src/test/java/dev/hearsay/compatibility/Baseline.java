@@ -19,8 +19,15 @@ final class Baseline {
     static final String FOLDER = "tests/compatibility/src/test/resources/compatibility/";
 
     /** The modules with classes that programs may use, by folder. */
-    static final List<String> LIBRARIES =
-            List.of("library/core", "library/wire", "library/api", "library/net", "simulator/sim", "simulator/spark", "integrations/cache", "integrations/spring-boot-starter");
+    static final List<String> LIBRARIES = List.of(
+            "library/core",
+            "library/wire",
+            "library/api",
+            "library/net",
+            "simulator/sim",
+            "simulator/spark",
+            "integrations/cache",
+            "integrations/spring-boot-starter");
 
     private Baseline() {}
 

@@ -2,9 +2,9 @@ package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.hearsay.release.Library;
 import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
-import dev.hearsay.release.Library;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.util.ArrayList;

@@ -22,6 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The README's first snippet, and a service with Spring Boot, outside of this repository: Hearsay comes from a repository with what is published
  * and nothing else. Other libraries come from what this build has fetched already; nothing here needs a network.
  */
+@Tag("slow")
 class StrangerTest {
     private static final String ADDRESS = "127.78." + ProcessHandle.current().pid() % 250 + ".1";
     private static final Pattern VERSIONS = Pattern.compile("<([\\w-]+\\.version)>[^<]+</\\1>");

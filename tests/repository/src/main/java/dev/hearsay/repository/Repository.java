@@ -55,7 +55,11 @@ public final class Repository {
 
     /** Returns the artifact id of the module in that folder. */
     public String artifact(String module) {
-        return ARTIFACT.matcher(read(module + "/pom.xml")).results().findFirst().orElseThrow().group(1);
+        return ARTIFACT.matcher(read(module + "/pom.xml"))
+                .results()
+                .findFirst()
+                .orElseThrow()
+                .group(1);
     }
 
     /** Returns the folder of the module that builds that artifact. */

@@ -3,11 +3,11 @@ package dev.hearsay.rules;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import dev.hearsay.repository.Repository;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.hearsay.repository.Repository;
 import dev.hearsay.repository.Repository.TextFile;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real agents with HTTP: their settings, their start and end, and the examples of the page for operators. */
 @EnabledOnOs(OS.LINUX)
+@Tag("slow")
 class HttpAgentTest {
     private static final String NET = "127.0.71.";
     private static final Duration BOUND = Duration.ofSeconds(60);

@@ -30,11 +30,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The server's own rules: what it refuses, what it bounds, and what it adds to Serf's protocol. */
+@Tag("slow")
 class RpcServerTest {
     private static final Duration BOUND = Duration.ofSeconds(20);
 

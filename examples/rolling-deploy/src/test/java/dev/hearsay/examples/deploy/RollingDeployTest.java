@@ -18,11 +18,13 @@ import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Members in one process, over loopback sockets. */
 @Timeout(120)
+@Tag("slow")
 class RollingDeployTest {
     private static final String NETWORK = "127.95.17.";
 

@@ -15,8 +15,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /** Workers whose network loses packets and falls apart, and who die and stand still: the same class, in virtual time. */
+@Tag("slow")
 class WorkClaimInVirtualTimeTest {
     private static final int SHARDS = 40;
     private static final Duration MINUTE = Duration.ofMinutes(1);

@@ -24,6 +24,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Five Spring processes with partitions, a topic and a cache are replaced two at a time, under load. {@code
  * -Drolling.restarts=20} replaces each of them 20 times. A failed run keeps the logs in its folder.
  */
+@Tag("slow")
 class RollingRestartsTest {
     private static final int RESTARTS = Integer.getInteger("rolling.restarts", 1);
     private static final List<List<Integer>> BATCHES = List.of(List.of(0, 1), List.of(2, 3), List.of(4));

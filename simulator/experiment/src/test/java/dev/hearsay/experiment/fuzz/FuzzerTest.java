@@ -9,8 +9,10 @@ import dev.hearsay.experiment.fuzz.Fuzzer.Result;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class FuzzerTest {
     private static Plan plan(long seed, long runs, int threads, boolean keepGoing) {
         return new Plan(seed, runs, Duration.ZERO, 20, threads, keepGoing);

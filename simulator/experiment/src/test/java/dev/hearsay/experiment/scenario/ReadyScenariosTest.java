@@ -8,9 +8,11 @@ import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.ScenarioRun;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The scenarios that come with Hearsay, with at most 20 members: what they expect comes true. */
+@Tag("slow")
 class ReadyScenariosTest {
     private static final Variation SMALL = Variation.parse("cluster.members=20");
 

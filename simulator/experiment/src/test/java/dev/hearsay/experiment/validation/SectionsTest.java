@@ -8,9 +8,11 @@ import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The small form of each section: its figures are where the papers have them, as near as so few runs can tell. */
+@Tag("slow")
 class SectionsTest {
     private static final long SEED = 1;
 

@@ -1,8 +1,8 @@
 package dev.hearsay.lab.spread;
 
 import dev.hearsay.core.Bounds;
-import dev.hearsay.sim.Latency;
 import dev.hearsay.lab.spread.SpreadListener.Standing;
+import dev.hearsay.sim.Latency;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

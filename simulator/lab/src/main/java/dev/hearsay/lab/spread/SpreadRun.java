@@ -1,10 +1,10 @@
 package dev.hearsay.lab.spread;
 
 import dev.hearsay.core.Prng;
-import dev.hearsay.sim.Latency;
-import dev.hearsay.sim.SimNode;
 import dev.hearsay.lab.spread.SpreadListener.ProcessState;
 import dev.hearsay.lab.spread.SpreadListener.Standing;
+import dev.hearsay.sim.Latency;
+import dev.hearsay.sim.SimNode;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Arrays;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.sim.Latency;
 import dev.hearsay.lab.spread.SpreadListener.Standing;
+import dev.hearsay.sim.Latency;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

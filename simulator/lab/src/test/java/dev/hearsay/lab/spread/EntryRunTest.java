@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
-import dev.hearsay.sim.Latency;
-import dev.hearsay.sim.Network;
 import dev.hearsay.lab.spread.SpreadListener.ProcessState;
 import dev.hearsay.lab.spread.SpreadListener.Standing;
+import dev.hearsay.sim.Latency;
+import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -23,8 +23,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.Tag;
 
 /** The state of a partition is a token that each release replaces, so a lost or stale state shows. */
+@Tag("slow")
 class PartitionsTest {
     private static final Duration LONG = Duration.ofMinutes(20);
     private static final Map<String, String> ORDERS = Map.of("role", "orders");

@@ -8,11 +8,13 @@ import dev.hearsay.api.State;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With default settings, shared state survives cold starts and long absences, and deleted keys stay deleted. */
+@Tag("slow")
 class StateSurvivesTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int KEYS = 100;

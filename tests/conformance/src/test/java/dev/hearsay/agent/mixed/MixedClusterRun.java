@@ -78,7 +78,8 @@ final class MixedClusterRun {
         System.out.print(report.text());
         results.forEach(System.out::println);
         if (!passed) {
-            System.out.println("The same steps again: tests/conformance/mixed-cluster " + time.toMinutes() + " " + seed);
+            System.out.println(
+                    "The same steps again: tests/conformance/mixed-cluster " + time.toMinutes() + " " + seed);
         }
         return passed;
     }
