@@ -102,7 +102,6 @@
     <micrometer.version>1.15.0</micrometer.version>
     <msgpack.version>0.9.10</msgpack.version>
     <netty.version>4.2.20.Final</netty.version>
-    <pcollections.version>4.0.2</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.8</re2j.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -332,11 +331,6 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
-      </dependency>
-      <dependency>
-        <groupId>org.pcollections</groupId>
-        <artifactId>pcollections</artifactId>
-        <version>${pcollections.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

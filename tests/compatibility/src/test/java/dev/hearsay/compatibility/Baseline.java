@@ -23,6 +23,7 @@ final class Baseline {
             "library/core",
             "library/wire",
             "library/api",
+            "library/node",
             "library/net",
             "simulator/sim",
             "simulator/spark",

@@ -87,7 +87,8 @@ class PublicPackagesTest {
                             .map(name ->
                                     name.substring(0, name.lastIndexOf('/')).replace('/', '.'))
                             .collect(Collectors.toCollection(TreeSet::new));
-                    if (!shown.equals(offered)) {
+                    // Maven Central wants a Javadoc jar even of a library with nothing public.
+                    if (!offered.isEmpty() && !shown.equals(offered)) {
                         problems.add(jar.getName() + " shows " + shown + ", not " + offered);
                     }
                 }

@@ -28,6 +28,7 @@ class ReleaseTest {
             "hearsay-core",
             "hearsay-wire",
             "hearsay-api",
+            "hearsay-node",
             "hearsay",
             "hearsay-cache",
             "hearsay-sim",

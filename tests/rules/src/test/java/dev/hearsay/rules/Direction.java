@@ -33,7 +33,7 @@ final class Direction {
             entry("simulator/experiment", Set.of("simulator/sim", "integrations/cache")),
             entry("simulator/spark", Set.of("simulator/experiment")),
             entry("agent/web", Set.of()),
-            entry("agent/server", Set.of("library/net", "agent/web", "simulator/experiment")),
+            entry("agent/server", Set.of("library/net", "agent/web")),
             entry("agent/cli", Set.of("agent/server", "simulator/experiment")));
 
     /** Examples stand on what is published. */
