@@ -17,7 +17,7 @@
     <maven.install.skip>true</maven.install.skip>
   </properties>
 
-  <!-- The product and the examples, so that those tests run after them and see what they built. -->
+  <!-- The product and the examples, so that those tests run after them and see what they built. The examples' libraries stay off their class path. -->
   <dependencies>
     <dependency>
       <groupId>dev.hearsay</groupId>
@@ -86,43 +86,43 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-embedded</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-alertmanager-peer</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-rolling-deploy</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-feature-flags</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-web-shop</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-work-claim</artifactId>
       <version>${project.version}</version>
+      <scope>provided</scope>
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-example-dynamo</artifactId>
       <version>${project.version}</version>
-      <!-- Its annotations have another version than Caffeine's. -->
-      <exclusions>
-        <exclusion>
-          <groupId>com.google.code.gson</groupId>
-          <artifactId>gson</artifactId>
-        </exclusion>
-      </exclusions>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 </project>

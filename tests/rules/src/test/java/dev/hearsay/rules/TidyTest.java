@@ -127,7 +127,7 @@ class TidyTest {
     private Map<String, JavaClasses> classesByModule() {
         Map<String, JavaClasses> all = new LinkedHashMap<>();
         for (String module : repository.modules()) {
-            if (Files.isDirectory(compiled(module))) {
+            if (Files.isDirectory(compiled(module).resolve("dev"))) {
                 all.put(module, classes(module));
             }
         }
