@@ -83,7 +83,7 @@ final class AgentCommand extends CliCommand {
         return new Agent(settings, source, out, err).run();
     }
 
-    /** What was written behind each flag, in order. */
+    /** Returns the values of each flag, in the order in which they were given. */
     private Map<Setting, List<String>> flags() {
         Map<Setting, List<String>> flags = new EnumMap<>(Setting.class);
         for (Setting setting : Setting.values()) {

@@ -45,7 +45,7 @@ final class BackupTransfer {
                 throw new UsageException("'" + file + "' is a folder: FILE must name a file, or be -");
             }
         } catch (InvalidPathException e) {
-            throw new UsageException("'" + file + "' is no name of a file: " + e.getReason());
+            throw new UsageException("'" + file + "' is not a valid file name: " + e.getReason());
         }
     }
 
@@ -103,7 +103,10 @@ final class BackupTransfer {
         return new IOException(file + ": " + why, e);
     }
 
-    /** Standard output, which throws if it cannot be written. A {@link PrintStream} would let a cut backup pass for a whole one. */
+    /**
+     * Standard output that throws if it cannot be written. A {@link PrintStream} would let a truncated backup pass for
+     * a whole one.
+     */
     private final class Checked extends OutputStream {
         @Override
         public void write(int b) throws IOException {

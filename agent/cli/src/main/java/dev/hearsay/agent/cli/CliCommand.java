@@ -4,7 +4,7 @@ import java.io.PrintStream;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Option;
 
-/** What all commands have: where they print, and a flag that explains them. */
+/** The base of all commands: their output streams, and the help flag. */
 public abstract class CliCommand implements Callable<Integer> {
     @Option(
             names = {"-h", "-help"},
@@ -20,7 +20,6 @@ public abstract class CliCommand implements Callable<Integer> {
     /** Where errors go. */
     protected final PrintStream err;
 
-    /** A command that writes there. */
     protected CliCommand(PrintStream out, PrintStream err) {
         this.out = out;
         this.err = err;

@@ -14,8 +14,8 @@ import java.net.SocketTimeoutException;
 import picocli.CommandLine.Option;
 
 /**
- * A command that asks a running agent: where to find it, and what to say when it is not there. Fields of flags are named as
- * {@link PlainArguments} says.
+ * A command that talks to a running agent. This class finds the agent, and explains when it cannot be reached. Fields
+ * of flags are named as {@link PlainArguments} says.
  */
 abstract class ClientCommand extends CliCommand {
     static final int DEFAULT_PORT = 7373;
@@ -38,7 +38,7 @@ abstract class ClientCommand extends CliCommand {
         super(out, err);
     }
 
-    /** Whether, as in Serf, what follows the first word is a payload, whatever it looks like. */
+    /** Returns whether everything after the first word is a payload, even if it looks like a flag, as in Serf. */
     boolean takesPayload() {
         return false;
     }
@@ -49,7 +49,7 @@ abstract class ClientCommand extends CliCommand {
     /** Does the work; returns the exit code. */
     abstract int run(RpcClient agent) throws IOException, RpcException;
 
-    /** What failed, for the error line, as "retrieving members". */
+    /** Names the action for an error line, such as "retrieving members". */
     abstract String doing();
 
     @Override

@@ -4,13 +4,13 @@ import dev.hearsay.agent.PlainText;
 import java.util.List;
 
 /**
- * Aligns rows of text in columns two spaces apart, the last one ragged. Rows may differ in length. As where Serf does it, an
- * empty last cell leaves blanks behind it, but not at the end of all. Control characters in cells are escaped.
+ * Aligns rows of text in columns two spaces apart, the last one ragged. Rows may differ in length. As in Serf, an empty
+ * last cell leaves trailing blanks, except in the last row. Control characters in cells are escaped.
  */
 public final class Columns {
     private Columns() {}
 
-    /** The rows as lines. */
+    /** Returns the rows as lines. */
     public static String align(List<List<String>> rows) {
         int columns = 0;
         for (List<String> row : rows) {
@@ -27,7 +27,10 @@ public final class Columns {
         return text.toString().strip();
     }
 
-    /** A method is compiled after a few hundred calls, and a loop only after tens of thousands of rounds. */
+    /**
+     * A method of its own, because the JIT compiles a method after a few hundred calls, and a loop only after tens of
+     * thousands of rounds.
+     */
     private static void widen(int[] widths, List<String> row) {
         for (int i = 0; i < row.size(); i++) {
             widths[i] = Math.max(widths[i], PlainText.line(row.get(i)).length());

@@ -76,7 +76,7 @@ final class CommandList {
         if (is("leave", "Has the agent leave the cluster and stop")) {
             return new LeaveCommand(out, err);
         }
-        if (is("force-leave", "Has a failed member regarded as left")) {
+        if (is("force-leave", "Marks a failed member as left")) {
             return new ForceLeaveCommand(out, err);
         }
         group("To talk to its members:");
@@ -122,7 +122,7 @@ final class CommandList {
         if (is("monitor", "Shows the log and the events of the agent as they occur")) {
             return new MonitorCommand(out, err);
         }
-        if (is("info", "Shows figures about the agent")) {
+        if (is("info", "Shows metrics of the agent")) {
             return new InfoCommand(out, err);
         }
         if (is("reachability", "Tests whether all members can be reached")) {

@@ -50,11 +50,11 @@ final class CompletionCommand extends CliCommand {
         return 0;
     }
 
-    /** The script: one for both shells, as zsh loads what it needs to run bash's. */
+    /** Returns one script for both shells, as zsh can load bash's completion. */
     static String script(Cli cli) {
         CommandLine all = new CommandLine(CommandSpec.create().name("hearsay"));
         for (Map.Entry<String, Callable<Integer>> command : cli.commands().entrySet()) {
-            // Only a command line asks a command for the flags that it does not declare itself.
+            // Only a CommandLine adds the flags that a command does not declare itself.
             CommandLine line = new CommandLine(command.getValue());
             if (command.getValue() instanceof SimCommand sim) {
                 sim.commands()
@@ -66,7 +66,7 @@ final class CompletionCommand extends CliCommand {
         return AutoComplete.bash("hearsay", all);
     }
 
-    /** Help shows the values of a flag, or of the first word, as {@code text|json} where there are few: these can be completed. */
+    /** Lets the shell complete the values that help lists as {@code text|json}, for a flag or for the first word. */
     private static CommandSpec withValues(CommandSpec command) {
         for (OptionSpec option : List.copyOf(command.options())) {
             String values = option.paramLabel();

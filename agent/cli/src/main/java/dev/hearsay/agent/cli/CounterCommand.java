@@ -39,7 +39,7 @@ final class CounterCommand extends SharedCommand {
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "get|add",
-            description = "What to do. AMOUNT: a whole number, 1 if it is left out; below 0 takes off.")
+            description = "What to do. AMOUNT: a whole number, 1 if it is left out; a negative one subtracts.")
     private final List<String> words = new ArrayList<>();
 
     private long amount = 1;

@@ -44,7 +44,7 @@ final class EventCommand extends ClientCommand {
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "name [payload]",
-            description = "What happened, and what there is to know of it.")
+            description = "The event's name and payload.")
     private final List<String> words = new ArrayList<>();
 
     private boolean coalesced;

@@ -7,24 +7,23 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A configuration file for people to begin with: every setting that a file may have, what it does, and its default behind a
- * {@code #}.
+ * An example configuration file: every setting that a file may have, with its description and its default as a comment.
  */
 final class ExampleConfig {
     private static final int WIDTH = 100;
 
-    /** A flag, in a text about flags. */
+    /** Matches a flag in a description. */
     private static final Pattern FLAG = Pattern.compile("(?<![A-Za-z0-9])-[a-z][a-z0-9-]+");
 
-    /** The values that there are, where they are few. */
+    /** Matches a short list of allowed values. */
     private static final Pattern FEW = Pattern.compile("[a-z-]+(\\|[a-z-]+)+");
 
     private final Map<String, String> inForce;
 
     /**
-     * A file that says so much.
+     * Creates the file.
      *
-     * @param inForce settings that are to be in force, by key; all others only stand there
+     * @param inForce the settings to switch on, by key; all others are commented out
      */
     ExampleConfig(Map<String, String> inForce) throws UsageException {
         Map<String, String> unknown = new LinkedHashMap<>(inForce);
@@ -35,12 +34,12 @@ final class ExampleConfig {
         this.inForce = inForce;
     }
 
-    /** All settings that a file may have. */
+    /** Returns all settings that a file may have. */
     static Stream<Setting> settings() {
         return Stream.of(Setting.values()).filter(setting -> !setting.key().isEmpty());
     }
 
-    /** The file, in YAML. */
+    /** Returns the file, in YAML. */
     String text() {
         StringBuilder file = new StringBuilder("""
             # The configuration of a Hearsay agent. Each setting stands here with its default, or with an example
@@ -64,7 +63,7 @@ final class ExampleConfig {
         return file.toString();
     }
 
-    /** What the setting does in a file: what is said of its flag, unless there is none or more to say. */
+    /** Describes a setting for the file: with its own text if it has one, and otherwise with that of its flag. */
     static String text(Setting setting) {
         if (!setting.keyText().isEmpty()) {
             return setting.keyText();

@@ -25,12 +25,12 @@ public final class FlagValues {
         }
     }
 
-    /** A duration above zero in Go's notation. */
+    /** Parses a duration above zero in Go's notation. */
     public static Duration duration(String flag, String text) throws UsageException {
         return read(flag, text, Durations::parse);
     }
 
-    /** A duration in Go's notation, or zero, of which the unit may be left out. */
+    /** Parses a duration in Go's notation, or zero, whose unit may be left out. */
     public static Duration durationOrZero(String flag, String text) throws UsageException {
         return text.matches("0+") || Durations.isZero(text) ? Duration.ZERO : duration(flag, text);
     }
@@ -46,7 +46,7 @@ public final class FlagValues {
         }
     }
 
-    /** {@code key=value} pairs; a later one replaces an earlier one of the same key. */
+    /** Parses {@code key=value} pairs. A later one replaces an earlier one with the same key. */
     static Map<String, String> pairs(String flag, List<String> texts) throws UsageException {
         Map<String, String> pairs = new TreeMap<>();
         for (String text : texts) {
@@ -56,12 +56,12 @@ public final class FlagValues {
         return pairs;
     }
 
-    /** An address; the host is not looked up. */
+    /** Parses an address; the host is not looked up. */
     static HostPort hostPort(String flag, String text, int defaultPort) throws UsageException {
         return read(flag, text, address -> HostPort.parse(address, defaultPort));
     }
 
-    /** An address whose host is looked up; without a host, loopback. */
+    /** Parses an address and looks its host up. Without a host, it is loopback. */
     static InetSocketAddress resolved(String flag, String text, int defaultPort) throws UsageException {
         // Every client command comes here, and linking a lambda generates a class.
         try {
@@ -71,17 +71,17 @@ public final class FlagValues {
         }
     }
 
-    /** A log level. */
+    /** Parses a log level. */
     static LogLevel level(String flag, String text) throws UsageException {
         return read(flag, text, LogLevel::parse);
     }
 
-    /** A whole number within a range. */
+    /** Parses a whole number within a range. */
     public static int number(String flag, String text, int least, int most) throws UsageException {
         return (int) (long) read(flag, text, number -> ValueParser.number(number, least, most));
     }
 
-    /** Any whole number of 64 bits. */
+    /** Parses any whole number of 64 bits. */
     public static long seed(String flag, String text) throws UsageException {
         try {
             return Long.parseLong(text);
@@ -90,7 +90,7 @@ public final class FlagValues {
         }
     }
 
-    /** {@code true} or {@code false}. */
+    /** Parses {@code true} or {@code false}. */
     static boolean bool(String flag, String text) throws UsageException {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true" -> true;
@@ -99,7 +99,7 @@ public final class FlagValues {
         };
     }
 
-    /** {@code text} or {@code json}; returns whether it is json. */
+    /** Parses {@code text} or {@code json}, and returns whether it is json. */
     public static boolean json(String text) throws UsageException {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "json" -> true;

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay force-leave [options] name",
         description = {
             "",
-            "Has a failed member regarded as left, so that nobody tries to reach it any more.",
+            "Marks a failed member as left, so that nobody tries to reach it any more.",
             "Use it for members that will not come back. One that is alive objects and stays.",
             ""
         },
@@ -53,13 +53,14 @@ final class ForceLeaveCommand extends ClientCommand {
         boolean known = !agent.members(literal(name), "", Map.of()).isEmpty();
         agent.forceLeave(name, pruneFlag);
         if (!known) {
-            // Serf says nothing; a misspelt name would go unnoticed. The exit code is Serf's: the others may know it.
+            // Serf says nothing, so a misspelt name would go unnoticed. The exit code stays Serf's, as others may know
+            // the name.
             err.println("Warning: the agent knows no member named '" + PlainText.line(name) + "'");
         }
         return 0;
     }
 
-    /** An expression for exactly that text which Go's engine and Java's both understand. */
+    /** Returns an expression that matches exactly that text, in both Go's and Java's engine. */
     private static String literal(String text) {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

@@ -9,9 +9,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Rewrites arguments as Go's flag package understands them into what picocli does: one dash or two; a switch alone or with
- * {@code =true} or {@code =false}; a value after {@code =} or as the next argument, whatever that begins with. Unlike there, flags
- * may follow arguments, and a negative number is an argument.
+ * Rewrites arguments from the syntax of Go's flag package to picocli's. A flag has one dash or two. A switch stands
+ * alone, or has {@code =true} or {@code =false}. A value follows {@code =} or is the next argument, whatever that
+ * begins with. Unlike in Go, flags may follow arguments, and a negative number is an argument.
  */
 final class GoFlags {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "true", "TRUE", "True");
@@ -19,7 +19,7 @@ final class GoFlags {
 
     private GoFlags() {}
 
-    /** The arguments for that command. */
+    /** Returns the rewritten arguments for that command. */
     static String[] rewrite(CommandLine line, String[] args) throws UsageException {
         List<String> out = new ArrayList<>();
         List<String> behind = new ArrayList<>();
@@ -32,7 +32,7 @@ final class GoFlags {
                 break;
             }
             if (negative || (!flag && !behind.isEmpty())) {
-                // Behind a "--", where nothing is a flag, and so is what follows: the order stays.
+                // It goes after a "--", where nothing is a flag. Later arguments go there too, which keeps their order.
                 behind.add(arg);
                 continue;
             }
@@ -65,7 +65,7 @@ final class GoFlags {
         return out.toArray(new String[0]);
     }
 
-    /** A switch that is off by default knows only whether it is there; another one has a value. */
+    /** Adds a switch. One that is off by default is only present or absent, while any other takes a value. */
     private static void addSwitch(List<String> out, OptionSpec option, String name, @Nullable String value)
             throws UsageException {
         boolean on = value == null || TRUE.contains(value);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay info [options]",
         description = {
             "",
-            "Shows figures about the agent: its name and tags, how many members it knows, queues, health.",
+            "Shows metrics of the agent: its name and tags, how many members it knows, queues, health.",
             ""
         },
         footer = {"", "Examples:", "  hearsay info", "  hearsay info -format=json"})

@@ -54,7 +54,7 @@ final class JoinCommand extends ClientCommand {
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
         int contacted = agent.join(words, replayFlag);
-        // Serf's agent counts itself, ours does not: its own address is no mistake, but no other node either.
+        // Serf's agent counts itself, and ours does not. Its own address is not an error, but not another node either.
         out.println(
                 contacted == 0
                         ? "No other node was contacted: only the agent itself has answered."

@@ -105,7 +105,7 @@ final class KeysCommand extends ClientCommand {
         return code;
     }
 
-    /** Says how it went, and on whom it failed. */
+    /** Prints the outcome, and the members at which it failed. */
     private int report(KeyReply reply, String success, String failure) {
         if (reply.error().isEmpty()) {
             out.println(success);

@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
             "  hearsay lab --export /var/www/gossip"
         })
 final class LabCommand extends CliCommand {
-    /** Where it listens unless told; the port of an agent's HTTP is one below. */
+    /** The default port, one above that of an agent's HTTP. */
     static final int PORT = 7475;
 
     private static final String LOOPBACK = "127.0.0.1";
@@ -144,7 +144,7 @@ final class LabCommand extends CliCommand {
         try {
             return LabServer.start(new HostPort(LOOPBACK, PORT).resolved());
         } catch (IOException e) {
-            // Nobody has to know the port beforehand: it is printed, and opened.
+            // Any port will do, because the address is printed and opened.
             return LabServer.start(new HostPort(LOOPBACK, 0).resolved());
         }
     }

@@ -15,13 +15,13 @@ import picocli.CommandLine.Model.PositionalParamSpec;
 
 /** A page of the manual in the macros of man(7), made of what a command's help says. */
 final class ManPage {
-    /** An entry of a list: a word, and behind it at least two blanks and what it does. */
+    /** Matches an entry of a list: a word, at least two blanks, and its description. */
     private static final Pattern ENTRY = Pattern.compile("^ {4}(\\S+) {2,}(\\S.*)$");
 
     private final StringBuilder page = new StringBuilder();
 
     /**
-     * A page that says so far only what it is about.
+     * Starts a page with its NAME section.
      *
      * @param does what the command does, in one line
      * @param release the program and its version
@@ -29,7 +29,7 @@ final class ManPage {
     ManPage(String name, String does, String release) {
         page.append(".TH ").append(quoted(name.toUpperCase(Locale.ROOT)));
         page.append(" 1 \"\" ").append(quoted(release)).append(" \"Hearsay's manual\"\n");
-        // At the left margin, and without hyphens: else flags are torn apart.
+        // Left-aligned and without hyphenation, which would tear flags apart.
         page.append(".ad l\n.nh\n");
         section("NAME");
         line(escaped(name) + " \\- " + escaped(does));
@@ -48,7 +48,7 @@ final class ManPage {
         line(escaped(text));
     }
 
-    /** A word, and what it means. */
+    /** Adds a word and its meaning. */
     void term(String word, String text) {
         page.append(".TP\n.B ").append(quoted(word)).append('\n');
         line(escaped(text));
@@ -61,7 +61,7 @@ final class ManPage {
                 .collect(Collectors.joining(" ,\n", "", "\n")));
     }
 
-    /** What a list of commands says: its usage, paragraphs, headings over lists, and examples. */
+    /** Adds the help of a list of commands: its usage, paragraphs, lists with their headings, and examples. */
     void overview(String usage) {
         List<String> lines = usage.lines().toList();
         section("SYNOPSIS");
@@ -70,7 +70,7 @@ final class ManPage {
         prose(lines.subList(1, lines.size()));
     }
 
-    /** All that a command's help says. */
+    /** Adds a command's whole help. */
     void command(CommandSpec command) {
         section("SYNOPSIS");
         for (String way : command.usageMessage().customSynopsis()) {
@@ -96,7 +96,10 @@ final class ManPage {
         }
     }
 
-    /** Lines at the margin are filled text, one that ends with a colon over a list is its heading; what is indented stays as it is. */
+    /**
+     * Adds prose. Lines at the margin are filled, and one that ends with a colon above a list is its heading. Indented
+     * lines stay as they are.
+     */
     private void prose(List<String> lines) {
         boolean example = false;
         boolean fresh = true;
@@ -127,7 +130,7 @@ final class ManPage {
         return Arrays.stream(texts).flatMap(text -> shown(text).lines()).toList();
     }
 
-    /** As help shows it: these texts are formats, unless they are none. */
+    /** Returns a text as help shows it: treated as a format string, if it is a valid one. */
     private static String shown(String text) {
         try {
             return String.format(text);
@@ -156,7 +159,7 @@ final class ManPage {
         return '"' + escaped(text) + '"';
     }
 
-    /** With each sign as it is typed, so that what is copied from the page works. */
+    /** Escapes the characters that man would typeset, so that text copied from the page works. */
     private static String escaped(String text) {
         StringBuilder escaped = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {

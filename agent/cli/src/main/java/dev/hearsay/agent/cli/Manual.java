@@ -22,7 +22,7 @@ final class Manual {
         this.cli = cli;
     }
 
-    /** The text of each page by its name, such as {@code hearsay-agent}. */
+    /** Returns the text of each page by its name, such as {@code hearsay-agent}. */
     Map<String, String> pages() {
         Map<String, String> does = entries(CommandList.usage());
         ManPage first = page("hearsay", "finds other processes by gossip, and tells which are alive");

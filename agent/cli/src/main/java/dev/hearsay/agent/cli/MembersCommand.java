@@ -144,7 +144,7 @@ final class MembersCommand extends ClientCommand {
             protocol.put("version", m.delegate());
             each.put("protocol", protocol);
             if (detailedFlag) {
-                // Serf prints the same with and without -detailed: whoever asks for more than that gets more.
+                // Serf's JSON is the same with and without -detailed. Ours has more fields with it.
                 each.put("capabilities", m.capabilities());
                 if (m.restarting()) {
                     each.put("restarting", true);

@@ -20,8 +20,8 @@ import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipEntry;
 
 /**
- * Writes what a package has beside the program and what only the program knows: the pages of the manual, the completion of a
- * shell, a configuration file, the terms of the libraries, and the changelog that Debian asks for. The build of the packages runs it.
+ * Writes the files of a package that only the program can generate: man pages, shell completion, a configuration file,
+ * the libraries' licenses, and the changelog that Debian requires. The build of the packages runs it.
  */
 public final class PackageFiles {
     private static final Pattern TERMS =
@@ -44,7 +44,7 @@ public final class PackageFiles {
         for (Map.Entry<String, String> page : new Manual(cli).pages().entrySet()) {
             Files.write(pages.resolve(page.getKey() + ".1.gz"), compressed(page.getValue()));
         }
-        // Read by shells, never run: the line that names one would be wrong there.
+        // Shells source this file and never run it, so it must not have a shebang line.
         Files.writeString(
                 dir.resolve("completion"), CompletionCommand.script(cli).replaceFirst("^#!.*\n", ""));
         Files.writeString(dir.resolve("example.yaml"), new ExampleConfig(Map.of()).text());
@@ -55,7 +55,7 @@ public final class PackageFiles {
         Files.write(dir.resolve("changelog.gz"), compressed(changelog(args[1], OffsetDateTime.parse(args[2]))));
     }
 
-    /** Whose work is in the jar, and under which terms: all that it says about that itself. */
+    /** Returns the notices and licenses of everything in the jar. */
     private static byte[] terms() throws IOException {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         String path = PackageFiles.class
@@ -79,12 +79,12 @@ public final class PackageFiles {
         return all.toByteArray();
     }
 
-    /** An entry for this version in the form of deb-changelog(5). */
+    /** Returns an entry for this version in the form of deb-changelog(5). */
     private static String changelog(String maintainer, OffsetDateTime time) {
         return """
             hearsay (%s) unstable; urgency=medium
 
-              * What is new stands in CHANGELOG.md.
+              * See CHANGELOG.md.
 
              -- %s  %s
             """.formatted(
@@ -93,7 +93,7 @@ public final class PackageFiles {
                         DateTimeFormatter.RFC_1123_DATE_TIME.format(time).replace("GMT", "+0000"));
     }
 
-    /** As gzip -9n writes it: the same bytes at any time. */
+    /** Compresses as gzip -9n does, so that the bytes are reproducible. */
     private static byte[] compressed(String text) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(bytes) {
@@ -104,7 +104,7 @@ public final class PackageFiles {
             out.write(text.getBytes(StandardCharsets.UTF_8));
         }
         byte[] all = bytes.toByteArray();
-        // The header says that this is the strongest compression, and Unix: Java says neither.
+        // Mark the header as maximum compression and Unix, which Java leaves out.
         all[8] = 2;
         all[9] = 3;
         return all;

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay query [options] name [payload]",
         description = {
             "",
-            "Asks the members something, and shows what they answer as it comes. Those answer that have an event handler for the "
+            "Asks the members something, and shows what they answer as it comes. Members answer if they have an event handler for the "
                     + "query, each once. It ends when all have answered, or with the timeout. Flags stand before the name.",
             ""
         },
@@ -57,20 +57,20 @@ final class QueryCommand extends ClientCommand {
                     "How long to wait for answers, as 5s. Default: a few seconds, depending on the cluster's size.")
     private String timeoutFlag = "0";
 
-    @Option(names = "-no-ack", description = "Members do not tell that they have heard the query, but only answer.")
+    @Option(names = "-no-ack", description = "Members only answer the query, without acknowledging it first.")
     private boolean noAckFlag;
 
     @Option(
             names = "-relay-factor",
             paramLabel = "N",
-            description = "Sends each answer also through so many other members, in case a way is broken. Default: 0.")
+            description = "Sends each answer also through this many other members, in case a path is broken. Default: 0.")
     private String relayFactorFlag = "0";
 
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "name [payload]",
-            description = "What is asked, and what there is to know of it.")
+            description = "The query's name and payload.")
     private final List<String> words = new ArrayList<>();
 
     private QueryRequest request = QueryRequest.named("");

@@ -4,17 +4,17 @@ import java.io.FileDescriptor;
 import java.lang.reflect.Method;
 
 /**
- * Tells when nobody reads an output any more, as after {@code | head -1}, though nothing is written meanwhile.
+ * Notices when an output has lost its reader, as after {@code | head -1}, even while nothing is written.
  *
- * <p>A pipe tells so to a process that polls it. Java polls only sockets, but its function for that takes any file descriptor. It
- * is reached by reflection, and the jar's manifest opens its package ({@code Add-Opens}). Where it is not to be had, only the next
- * line that is written tells.
+ * <p>A pipe reports that to a process that polls it. Java polls only sockets, but its internal function takes any file
+ * descriptor. It is called by reflection, and the jar's manifest opens its package ({@code Add-Opens}). Where it is
+ * unavailable, the loss is noticed only at the next write.
  */
 final class ReaderWatch {
     // The same numbers on Linux and macOS.
     private static final int POLLERR = 0x08;
     private static final int POLLHUP = 0x10;
-    /** Never comes to who writes, but macOS answers only if it is asked for something. */
+    /** A writer never gets this event, but macOS answers only if it is asked for some event. */
     private static final int POLLRDBAND = 0x80;
 
     private static final long PATIENCE_MILLIS = 1000;
@@ -28,7 +28,7 @@ final class ReaderWatch {
         this.action = action;
     }
 
-    /** From now on does that once the reader of the output has gone, on a thread of its own. */
+    /** Starts a thread that runs the action once the output's reader has gone. */
     static ReaderWatch start(FileDescriptor output, Runnable action) {
         ReaderWatch watch = new ReaderWatch(output, action);
         Thread thread = new Thread(watch::run, "reader-watch");
@@ -37,7 +37,7 @@ final class ReaderWatch {
         return watch;
     }
 
-    /** Whether the reader has gone. */
+    /** Returns whether the reader has gone. */
     boolean gone() {
         return gone;
     }
@@ -56,7 +56,7 @@ final class ReaderWatch {
                 action.run();
             }
         } catch (ReflectiveOperationException | RuntimeException e) {
-            // This JVM does not let us: the next line will tell.
+            // This JVM does not allow it. The next write will notice instead.
         }
     }
 }

@@ -23,7 +23,7 @@ final class ServiceArguments {
     /**
      * Reads files and folders.
      *
-     * @param alternative the flag to suggest for a word that is no file
+     * @param alternative the flag to suggest for a word that is not a file
      */
     static ConfiguredServices files(List<String> paths, String alternative, PrintStream err) throws UsageException {
         for (String path : paths) {

@@ -29,7 +29,7 @@ final class ServicePrinter {
         this.json = json;
     }
 
-    /** A line for each service: its instances by status, and their tags. */
+    /** Prints a line for each service: its instances by status, and their tags. */
     void summary(List<RpcMap> instances) {
         Map<String, List<RpcMap>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         instances.forEach(instance -> byName.computeIfAbsent(instance.text("Name"), name -> new ArrayList<>())
@@ -61,7 +61,7 @@ final class ServicePrinter {
         }
     }
 
-    /** A line for each instance, and below it one for each check that does not pass. */
+    /** Prints a line for each instance, and below it one for each check that does not pass. */
     void instances(List<RpcMap> instances) {
         if (json) {
             out.println(GoJson.show(Map.of(
@@ -75,7 +75,7 @@ final class ServicePrinter {
         }
     }
 
-    /** One line of a watch. */
+    /** Prints one line of a watch. */
     void change(RpcMap instance) {
         String time = Instant.now().truncatedTo(ChronoUnit.MILLIS).toString();
         if (json) {

@@ -241,7 +241,7 @@ final class ServicesCommand extends SharedCommand {
         }
     }
 
-    /** The given flags that belong to register alone and have one value. */
+    /** Returns the given single-valued flags that belong only to register. */
     private Map<String, String> registerFlags() {
         Map<String, String> flags = new LinkedHashMap<>();
         flags.put("-name", nameFlag);

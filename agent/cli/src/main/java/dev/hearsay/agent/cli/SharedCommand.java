@@ -9,21 +9,24 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A command about shared state, messages or services: its first word says what to do, the others with what. */
+/**
+ * A command about shared state, messages or services. Its first word is a verb, and the others are the verb's
+ * arguments.
+ */
 abstract class SharedCommand extends ClientCommand {
     /**
-     * What can be done.
+     * A verb of the command.
      *
      * @param name the first word
-     * @param words the others; those in brackets may be left out, and a last one with dots may be repeated
-     * @param doing for the error line
+     * @param words its arguments; those in brackets are optional, and a last one with dots may be repeated
+     * @param doing names the action in an error line
      */
     record Verb(String name, List<String> words, String doing) {
         static Verb of(String name, String words, String doing) {
             return new Verb(name, words.isEmpty() ? List.of() : List.of(words.split(" ")), doing);
         }
 
-        /** Whether the last word is a value. */
+        /** Returns whether the last word is a value. */
         boolean takesValue() {
             return words.contains("VALUE") || words.contains("ELEMENT") || words.contains("MESSAGE");
         }
@@ -32,7 +35,7 @@ abstract class SharedCommand extends ClientCommand {
             return !words.isEmpty() && words.get(words.size() - 1).contains("...");
         }
 
-        /** The words that may be left out come last. */
+        /** Returns how many words are optional. They come last. */
         int optional() {
             return (int) words.stream().filter(word -> word.startsWith("[")).count();
         }
@@ -59,33 +62,33 @@ abstract class SharedCommand extends ClientCommand {
         this.verbs = verbs;
     }
 
-    /** What the user wrote. */
+    /** Returns the words that the user wrote. */
     abstract List<String> words();
 
-    /** What is meant when the first word is none of the verbs; null for a mistake. */
+    /** Returns the verb that is implied when the first word is none; null if one is required. */
     @Nullable String implied() {
         return null;
     }
 
-    /** Whether a flag has the value, so that it is not among the words. */
+    /** Returns whether a flag supplies the value, so that it is not among the words. */
     boolean valueByFlag() {
         return false;
     }
 
-    /** Checks the flags and the words behind the first, before there is an agent. */
+    /** Checks the flags and the verb's arguments, before connecting to the agent. */
     void read() throws UsageException {}
 
-    /** What is to be done: the name of a verb. */
+    /** Returns the name of the chosen verb. */
     final String verb() {
         return verb.name();
     }
 
-    /** The words behind the first. */
+    /** Returns the verb's arguments. */
     final List<String> args() {
         return args;
     }
 
-    /** A word behind the first, from 0; empty if it was left out. */
+    /** Returns an argument, counted from 0; empty if it was left out. */
     final String arg(int at) {
         return at < args.size() ? args.get(at) : "";
     }
@@ -128,7 +131,7 @@ abstract class SharedCommand extends ClientCommand {
                 .orElse(null);
     }
 
-    /** For how long; for good if the flag was not given. */
+    /** Parses the time to live; zero, for none, if the flag was not given. */
     static Duration timeToLive(String ttl) throws UsageException {
         return ttl.isEmpty() ? Duration.ZERO : FlagValues.duration("-ttl", ttl);
     }
@@ -146,12 +149,12 @@ abstract class SharedCommand extends ClientCommand {
         return verb.doing();
     }
 
-    /** Says that something is done. */
+    /** Reports success. */
     final int done(String text) {
         return done(text, true);
     }
 
-    /** Says that something is done, or that there was nothing to do: no error, as it is now as wanted. */
+    /** Reports success. If there was nothing to do, that is no error, because the state is as the user wants it. */
     final int done(String text, boolean changed) {
         if (json) {
             out.println(GoJson.show(Map.of("changed", changed)));
@@ -161,7 +164,7 @@ abstract class SharedCommand extends ClientCommand {
         return 0;
     }
 
-    /** Says that something was not there that is not there now. */
+    /** Reports a removal, with a warning if there was nothing to remove. */
     final int gone(String text, boolean changed, String missing) {
         if (!changed && !json) {
             err.println("Warning: " + missing);
@@ -169,7 +172,7 @@ abstract class SharedCommand extends ClientCommand {
         return done(text, changed);
     }
 
-    /** Says that something is not there: for a script, the exit code. */
+    /** Reports that something is missing, and returns the exit code for that. */
     final int missing(String text) {
         err.println(text);
         return 1;

@@ -8,7 +8,7 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.Charset;
 
-/** An output that remembers why it could not be written, which {@link PrintStream} keeps to itself. Any thread. */
+/** An output that remembers why a write failed, which {@link PrintStream} hides. Thread-safe. */
 public final class StandardOutput extends PrintStream {
     private static final int BUFFER_BYTES = 8192;
 
@@ -21,7 +21,7 @@ public final class StandardOutput extends PrintStream {
         this.descriptor = descriptor;
     }
 
-    /** The standard output of this process, in the encoding of {@link System#out}. */
+    /** Opens this process's standard output, in the encoding of {@link System#out}. */
     public static StandardOutput open() {
         String encoding =
                 System.getProperty("stdout.encoding", Charset.defaultCharset().name());
@@ -33,17 +33,17 @@ public final class StandardOutput extends PrintStream {
         return new StandardOutput(new Telling(to), new FileDescriptor(), charset);
     }
 
-    /** What the system said when it could not be written, as "No space left on device"; empty if all went well. */
+    /** Returns the system's message for a failed write, such as "No space left on device"; empty if none has failed. */
     String failure() {
         return to.failure;
     }
 
-    /** Whether the reader has gone, as {@code head} does when it has seen enough. */
+    /** Returns whether the reader has gone, as {@code head} does when it has seen enough. */
     boolean unread() {
         return to.failure.endsWith("roken pipe");
     }
 
-    /** From now on does that once the reader has gone, though nothing is written; on a thread of its own. */
+    /** Starts a thread that runs the action once the reader has gone, even while nothing is written. */
     ReaderWatch whenUnread(Runnable action) {
         return ReaderWatch.start(descriptor, action);
     }

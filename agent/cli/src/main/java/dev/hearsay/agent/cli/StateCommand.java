@@ -66,7 +66,7 @@ final class StateCommand extends ValueCommand {
             Verb.of("stats", "", "querying agent"),
             Verb.of("export", "FILE", "exporting state"),
             Verb.of("import", "FILE", "importing state"));
-    /** How the agent calls figures about shared state. */
+    /** The prefix of the agent's metrics about shared state. */
     private static final String FIGURES = "hearsay.state_";
 
     @Option(

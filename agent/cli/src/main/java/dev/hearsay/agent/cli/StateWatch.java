@@ -26,7 +26,7 @@ final class StateWatch {
         this.base64 = base64;
     }
 
-    /** Runs until the agent ends, or whoever reads the lines; returns the exit code. */
+    /** Runs until the agent or the reader of the output ends, and returns the exit code. */
     int run(RpcClient agent, @Nullable StateType type, String collection) throws IOException, RpcException {
         agent.state().watch(type, collection);
         return new StreamPrinter(out, err)

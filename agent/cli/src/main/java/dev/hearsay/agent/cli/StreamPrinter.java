@@ -10,7 +10,7 @@ import java.net.SocketException;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Shows what an agent tells, item by item, until the agent, the user or whoever reads the output has gone. */
+/** Prints the items of an agent's stream, until the agent, the user or the reader of the output has gone. */
 final class StreamPrinter {
     private final PrintStream out;
     private final PrintStream err;
@@ -23,7 +23,7 @@ final class StreamPrinter {
     /**
      * Runs until the end; returns the exit code.
      *
-     * @param agent was asked for a stream or a monitor
+     * @param agent a client that has requested a stream or a monitor
      * @param show writes an item
      * @param ended what to say when the agent hangs up
      */
@@ -37,7 +37,7 @@ final class StreamPrinter {
                 ended);
     }
 
-    /** The same, but ends with 0 once {@code show} returns false. */
+    /** Runs like {@link #run}, but ends with 0 once {@code show} returns false. */
     int runWhile(RpcClient agent, Predicate<RpcMap> show, String ended) throws IOException, RpcException {
         // Closing the connection ends the wait for the next item, and frees its place at the agent.
         ReaderWatch reader = out instanceof StandardOutput standard ? standard.whenUnread(agent::close) : null;

@@ -4,12 +4,11 @@ package dev.hearsay.agent.cli;
 public final class UsageException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** That message. */
     public UsageException(String message) {
         super(message);
     }
 
-    /** A flag's value that breaks its rule. */
+    /** Returns the exception for a flag's value that breaks its rule. */
     public static UsageException invalid(String flag, String value, String rule) {
         return new UsageException("invalid value '" + value + "' for " + flag + ": " + rule);
     }

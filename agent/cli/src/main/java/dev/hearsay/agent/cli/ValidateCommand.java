@@ -59,7 +59,7 @@ final class ValidateCommand extends CliCommand {
         }
     }
 
-    /** What each setting is and where it comes from, a line each. */
+    /** Returns a table of each setting's value and its source. */
     static String table(ConfigSource source) throws ConfigException {
         return Columns.align(source.effective().stream()
                 .map(each -> List.of(each.name(), ValueText.cell(each.value()), each.from()))

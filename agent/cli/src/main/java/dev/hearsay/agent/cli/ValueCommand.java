@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** A command about values: text, Base64, or what a file has. */
+/** A command that takes or shows values: as text, as Base64, or from a file. */
 abstract class ValueCommand extends SharedCommand {
     private static final String STANDARD_INPUT = "-";
 
@@ -42,7 +42,7 @@ abstract class ValueCommand extends SharedCommand {
         return !fileFlag.isEmpty();
     }
 
-    /** The most bytes that are read from a file. */
+    /** Returns the most bytes that are read from a file. */
     int maxValueBytes() {
         return StateConfig.MOST_VALUE_BYTES;
     }
@@ -59,7 +59,7 @@ abstract class ValueCommand extends SharedCommand {
         only("-file", !fileFlag.isEmpty(), verbs);
     }
 
-    /** The value that stands behind so many words, or in a file. */
+    /** Returns the value from the argument at that index, or from the file. */
     final byte[] value(int at) throws UsageException {
         if (fileFlag.isEmpty()) {
             return base64Flag ? decoded(arg(at)) : arg(at).getBytes(StandardCharsets.UTF_8);
@@ -88,7 +88,10 @@ abstract class ValueCommand extends SharedCommand {
         }
     }
 
-    /** Prints a value alone, so that a script can take it as it is; what is no text in Base64, with a note for people. */
+    /**
+     * Prints a value alone, so that a script can use it as it is. One that is not text is printed in Base64, with a
+     * note for people.
+     */
     final void showValue(byte[] value) throws IOException {
         if (base64Flag) {
             out.println(ValueText.base64(value));
@@ -101,19 +104,19 @@ abstract class ValueCommand extends SharedCommand {
         }
     }
 
-    /** A value in a line with others. */
+    /** Formats a value for a line with others. */
     final String cell(byte[] value) {
         return ValueText.cell(value, base64Flag);
     }
 
-    /** A value in JSON. */
+    /** Returns a value as JSON. */
     final Map<String, Object> value(byte[] value) {
         Map<String, Object> entry = new LinkedHashMap<>();
         ValueText.put(entry, "value", value, base64Flag);
         return entry;
     }
 
-    /** A key and its value in JSON. */
+    /** Returns a key and its value as JSON. */
     final Map<String, Object> entry(byte[] key, byte[] value) {
         Map<String, Object> entry = new LinkedHashMap<>();
         ValueText.put(entry, "key", key, false);

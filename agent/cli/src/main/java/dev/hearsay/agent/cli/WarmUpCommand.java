@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
 /**
- * Loads the classes that agents and short commands use and exits: the run during which {@code ./hearsay} has the JVM record
- * its archive of loaded classes. Two nodes on free loopback ports meet, and every short command asks one of them. Not for
+ * Loads the classes that agents and short commands use, and exits. {@code ./hearsay} has the JVM record its class
+ * archive during this run. Two nodes on free loopback ports meet, and every short command asks one of them. Not for
  * people.
  *
  * <p>The HTTP server is left out: every agent holds the whole archive in memory, whether it uses those classes or not.

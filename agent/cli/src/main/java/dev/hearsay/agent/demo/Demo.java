@@ -21,12 +21,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Tells the story: agents start and find each other, one tells all something and one asks them, one is killed and missed, comes
- * back, one leaves. Times are measured
- * here, from the act to the moment an agent tells of it over RPC.
+ * Runs the demo's story. Agents start and find each other, one sends an event and one a query, one is killed and comes
+ * back, and one leaves. Times are measured here, from the action until an agent reports it over RPC.
  *
- * <p>Whatever happens to this process, its agents end: a shutdown hook kills them, and if even that does not run they see
- * their standard input end.
+ * <p>Whatever happens to this process, its agents end: a shutdown hook kills them, and if even that does not run they
+ * see their standard input end.
  */
 public final class Demo {
     /** Longest wait for any step of the story; the slowest takes about 6 s on an idle machine. */
@@ -40,7 +39,6 @@ public final class Demo {
     private final CountDownLatch told = new CountDownLatch(1);
     private volatile boolean staying;
 
-    /** A demo that has not begun. */
     public Demo(DemoSettings settings, PrintStream out, PrintStream err) {
         this.settings = settings;
         this.err = err;
@@ -210,7 +208,9 @@ public final class Demo {
         told.await();
     }
 
-    /** A line for each survivor, in the order they told: "n4 suspects n3", "n1 suspects n3, told by n4". */
+    /**
+     * Prints a line for each survivor, in the order of their reports: "n4 suspects n3", "n1 suspects n3, told by n4".
+     */
     private void tell(List<DemoAgent> survivors, DemoAgent about, String status, String verb, long began) {
         for (DemoView.Sighting s : view.since(began)) {
             boolean relevant = s.member().equals(about.name()) && s.status().equals(status);
@@ -232,7 +232,7 @@ public final class Demo {
                 .filter(s -> s.member().equals(about.name()) && s.status().equals(status))
                 .map(DemoView.Sighting::observer)
                 .toList();
-        // Somebody who hears "failed" before "suspect" never tells the latter.
+        // An agent that hears "failed" before "suspect" never reports the suspicion.
         return observers.stream()
                 .allMatch(o -> heard.contains(o.name())
                         || view.belief(o.name(), about.name()).equals("failed"));

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** One agent of the demo: its process, and the connection over which it tells what it believes. */
+/** One agent of the demo: its process, and the connection over which it reports its view. */
 final class DemoAgent {
     /** The query that the demo's agents answer: for how long they have been running. */
     static final String UPTIME = "uptime";
@@ -49,7 +49,7 @@ final class DemoAgent {
     private @Nullable Process process;
     private @Nullable RpcClient connection;
 
-    /** An agent that listens for others there, for commands on the next port, and for HTTP on the one after. */
+    /** Creates an agent that gossips on that port, and serves RPC and HTTP on the next two. */
     DemoAgent(String name, HostPort bind, Path log, DemoView view) {
         this.name = name;
         this.bind = bind;
@@ -71,7 +71,7 @@ final class DemoAgent {
         return HostPort.of(rpc).toString();
     }
 
-    /** Where it answers HTTP. */
+    /** Returns where it answers HTTP. */
     HostPort http() {
         return http;
     }
@@ -128,7 +128,7 @@ final class DemoAgent {
         }
     }
 
-    /** SIGKILL: the process gets no chance to say anything. */
+    /** Sends SIGKILL, so that the process cannot say goodbye. */
     void kill() throws InterruptedException {
         if (process != null) {
             process.destroyForcibly();
@@ -137,7 +137,7 @@ final class DemoAgent {
         hangUp();
     }
 
-    /** Has the agent leave; returns when it has. */
+    /** Makes the agent leave, and returns when it has. */
     void leave() throws IOException, RpcException {
         try (RpcClient client = RpcClient.connect(rpc, "")) {
             client.leave();
@@ -145,14 +145,16 @@ final class DemoAgent {
         hangUp();
     }
 
-    /** Has the agent fire a user event; returns when it has taken it. */
+    /** Makes the agent fire a user event, and returns when it has accepted that. */
     void fire(String event, String payload) throws IOException, RpcException {
         try (RpcClient client = RpcClient.connect(rpc, "")) {
             client.event(event, payload.getBytes(StandardCharsets.UTF_8), false);
         }
     }
 
-    /** Has the agent ask everybody; returns when the query has ended. Tells of each answer: from whom, and what. */
+    /**
+     * Makes the agent query all members, and returns when the query has ended. Passes on each answer with its sender.
+     */
     void ask(String query, BiConsumer<String, String> onAnswer) throws IOException, RpcException {
         try (RpcClient client = RpcClient.connect(rpc, "")) {
             client.query(QueryRequest.named(query));
@@ -186,7 +188,7 @@ final class DemoAgent {
     }
 
     private void listen(RpcClient client) throws IOException, RpcException {
-        // The stream first: what changes between the two is told again, nothing is missed.
+        // Subscribe first. A change between the two calls is then reported twice instead of being missed.
         client.stream(EVENTS);
         Map<String, String> believed = new TreeMap<>();
         try (RpcClient second = RpcClient.connect(rpc, "")) {
@@ -207,7 +209,7 @@ final class DemoAgent {
                 hear(client, client.next());
             }
         } catch (IOException | RpcException e) {
-            // The agent is gone, as the story wants it, or the story will notice.
+            // The agent is gone. Either the story intends that, or it will notice.
         }
     }
 
@@ -230,7 +232,7 @@ final class DemoAgent {
         return String.format(Locale.ROOT, "up for %.1f s", (System.nanoTime() - started) / 1e9);
     }
 
-    /** The last line of the agent's log that says what went wrong. */
+    /** Returns the last line of the agent's log that says what went wrong. */
     private String complaint() throws IOException {
         String complaint = "see " + log;
         for (String line : Files.readAllLines(log)) {

@@ -16,8 +16,8 @@ final class DemoPlaces {
     private DemoPlaces() {}
 
     /**
-     * An address for each agent: 127.0.x.1, 127.0.x.2... on one port, with a random x. Where only 127.0.0.1 exists (macOS),
-     * that one on every third port from the base port on.
+     * Finds an address for each agent: 127.0.x.1, 127.0.x.2... on one port, with a random x. Where only 127.0.0.1
+     * exists (macOS), that one on every third port from the base port on.
      */
     static List<HostPort> find(int nodes, int port) throws Demo.DemoFailure {
         if (!free(new HostPort("127.0.0.2", 0))) {
@@ -50,7 +50,9 @@ final class DemoPlaces {
         return places;
     }
 
-    /** Whether the agent's three ports can be bound. Somebody may still take them before the agent does; it will say so. */
+    /**
+     * Returns whether the agent's three ports can be bound. If another process takes them first, the agent will say so.
+     */
     private static boolean free(HostPort place) {
         InetSocketAddress member = new InetSocketAddress(place.host(), place.port());
         InetSocketAddress rpc = new InetSocketAddress(place.host(), place.port() == 0 ? 0 : place.port() + 1);

@@ -25,7 +25,7 @@ final class DemoTable {
         this.colors = colors;
     }
 
-    /** The table's lines, with an empty one before and after. */
+    /** Returns the table's lines, with an empty one before and after. */
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         lines.add("");

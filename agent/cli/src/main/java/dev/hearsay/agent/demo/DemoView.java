@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * What each agent believes of each member, as far as the agents told, and everything they told in order. Thread-safe: the
- * agents' streams write, the story reads and waits.
+ * Each agent's view of the members, and all their reports in order. Thread-safe: the agents' streams write, and the
+ * story reads and waits.
  */
 final class DemoView {
     private final Map<String, Map<String, String>> beliefs = new TreeMap<>();
@@ -17,7 +17,7 @@ final class DemoView {
     private Runnable onChange = () -> {};
 
     /**
-     * An agent told that its belief changed.
+     * An agent's report that its view of a member has changed.
      *
      * @param observer who tells
      * @param member about whom
@@ -28,7 +28,7 @@ final class DemoView {
     record Sighting(String observer, String member, String status, String by, long nanos) {}
 
     /**
-     * An agent told that it heard a user event.
+     * An agent's report that it has heard a user event.
      *
      * @param nanos when the demo heard of it
      */
@@ -39,19 +39,19 @@ final class DemoView {
         onChange = action;
     }
 
-    /** An agent appears, with what it believes already. */
+    /** Adds an agent with its present view. */
     synchronized void appear(String observer, Map<String, String> believed) {
         beliefs.put(observer, new TreeMap<>(believed));
         changed();
     }
 
-    /** An agent is gone: it believes nothing any more. */
+    /** Removes an agent and its view. */
     synchronized void vanish(String observer) {
         beliefs.remove(observer);
         changed();
     }
 
-    /** An agent tells of a change. What one tells after it vanished is ignored. */
+    /** Records a change. Reports of a removed agent are ignored. */
     synchronized void tell(Sighting sighting) {
         Map<String, String> believed = beliefs.get(sighting.observer());
         if (believed == null) {
@@ -62,28 +62,28 @@ final class DemoView {
         changed();
     }
 
-    /** An agent heard a user event. */
+    /** Records that an agent has heard a user event. */
     synchronized void tell(Heard event) {
         heard.add(event);
         changed();
     }
 
-    /** Who heard a user event of that name, in the order it was told. */
+    /** Returns the reports of a user event of that name, in order. */
     synchronized List<Heard> heard(String event) {
         return heard.stream().filter(h -> h.event().equals(event)).toList();
     }
 
-    /** What an observer believes of a member; empty if it does not know it, or is gone. */
+    /** Returns a member's status in an observer's view; empty if the observer does not know it, or is gone. */
     synchronized String belief(String observer, String member) {
         return beliefs.getOrDefault(observer, Map.of()).getOrDefault(member, "");
     }
 
-    /** Whether the observer is there. */
+    /** Returns whether the observer is there. */
     synchronized boolean present(String observer) {
         return beliefs.containsKey(observer);
     }
 
-    /** What was told from that time on, in the order it was heard. */
+    /** Returns the changes from that time on, in order. */
     synchronized List<Sighting> since(long nanos) {
         return sightings.stream().filter(s -> s.nanos() - nanos >= 0).toList();
     }

@@ -20,7 +20,7 @@ final class Screen {
         this.terminal = terminal;
     }
 
-    /** Whether standard output is a terminal that can move its cursor. */
+    /** Returns whether standard output is a terminal that can move its cursor. */
     static boolean isTerminal() {
         return Terminal.out();
     }
@@ -29,7 +29,7 @@ final class Screen {
         return terminal;
     }
 
-    /** What to keep at the bottom, drawn anew at each {@link #refresh}. */
+    /** Sets the block at the bottom, which each {@link #refresh} redraws. */
     synchronized void block(Supplier<List<String>> lines) {
         block = lines;
     }
@@ -42,7 +42,7 @@ final class Screen {
         out.flush();
     }
 
-    /** Draws the block anew; nothing outside a terminal. */
+    /** Redraws the block. Does nothing outside a terminal. */
     synchronized void refresh() {
         if (terminal) {
             erase();

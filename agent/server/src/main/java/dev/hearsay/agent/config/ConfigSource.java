@@ -122,7 +122,7 @@ public final class ConfigSource {
         try {
             path = Path.of(text);
         } catch (InvalidPathException e) {
-            throw new ConfigException("'" + text + "' is no name of a file: " + e.getReason());
+            throw new ConfigException("'" + text + "' is not a valid file name: " + e.getReason());
         }
         if (!Files.isDirectory(path)) {
             return List.of(path);

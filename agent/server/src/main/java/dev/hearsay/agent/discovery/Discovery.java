@@ -18,14 +18,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Announces this node, looks for others every {@link #POLL}, and joins who is new. Who was joined once is left alone, also
- * after it has gone; who could not be joined is tried again with the next look. On two threads of its own, because an
- * announcement takes some seconds.
+ * Announces this node, looks for others every {@link #POLL}, and joins the new ones. A host that was joined once is
+ * left alone, even after it has gone. One that could not be joined is tried again at the next poll. It has two threads,
+ * because an announcement takes some seconds.
  */
 public final class Discovery implements AutoCloseable {
     /** How often to look. */
     static final Duration POLL = Duration.ofSeconds(60);
-    /** How many are remembered as joined; then the oldest is forgotten, and joined again if it is found again. */
+    /**
+     * How many hosts are remembered as joined. Beyond that the oldest is forgotten, and joined again if it is found
+     * again.
+     */
     static final int MAX_JOINED = 4096;
 
     private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
@@ -51,7 +54,7 @@ public final class Discovery implements AutoCloseable {
     }
 
     /**
-     * A discovery that has not begun.
+     * Creates a discovery that has not started.
      *
      * @param self this node's own address, as the look-up shows it
      */
@@ -84,7 +87,7 @@ public final class Discovery implements AutoCloseable {
         }
     }
 
-    /** One look. */
+    /** Polls once, and joins the new hosts. */
     void look() {
         Collection<String> found;
         try {
@@ -102,7 +105,7 @@ public final class Discovery implements AutoCloseable {
             JoinResult result = joiner.join(fresh);
             LOG.info("mDNS: Joined {} hosts", result.contacted());
             for (JoinResult.Seed seed : result.seeds()) {
-                // This node itself, as seen from outside, is no other host either.
+                // This node's own address, as seen from outside, is not tried again either.
                 if (seed.joined() || seed.self()) {
                     joined.add(seed.seed());
                 }

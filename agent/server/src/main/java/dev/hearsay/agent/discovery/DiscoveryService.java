@@ -8,7 +8,9 @@ public interface DiscoveryService extends AutoCloseable {
     /** Announces this node; blocks until that is done. */
     void announce() throws IOException;
 
-    /** Who has announced himself, as {@code host:port}, this node perhaps included; blocks for a few seconds at most. */
+    /**
+     * Returns the announced hosts as {@code host:port}, perhaps including this node. Blocks for a few seconds at most.
+     */
     Collection<String> find() throws IOException;
 
     @Override

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A discovery that begins anew when its node gets another address: announcements name the address, and are sent and heard
- * on the interface that has it.
+ * A discovery that restarts when its node's address changes. Announcements name the address, and use the interface that
+ * has it.
  */
 public final class MovingDiscovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MovingDiscovery.class);
@@ -38,7 +38,7 @@ public final class MovingDiscovery implements AutoCloseable {
     public static MovingDiscovery start(Cluster cluster, Starter starter) throws IOException {
         MovingDiscovery discovery = new MovingDiscovery(cluster, starter);
         cluster.listen(discovery::heed);
-        // It may have moved before it was listened to.
+        // The address may have changed before the listener was added.
         discovery.follow(cluster.self().address());
         return discovery;
     }

@@ -40,7 +40,7 @@ public final class MulticastDns implements DiscoveryService {
     }
 
     /**
-     * Announcements of a node, not yet made.
+     * Creates the service for a node, without announcing it yet.
      *
      * @param node its name
      * @param cluster the name that the members of one cluster share
@@ -69,7 +69,7 @@ public final class MulticastDns implements DiscoveryService {
         return found == null ? Stream.empty() : found.inetAddresses();
     }
 
-    /** This node, as {@link #find} shows it. */
+    /** Returns this node, as {@link #find} shows it. */
     public String self() {
         return new HostPort(HostPort.text(local), address.getPort()).toString();
     }
@@ -98,8 +98,7 @@ public final class MulticastDns implements DiscoveryService {
             throw new IOException("closed");
         }
         if (dns == null) {
-            // The address has a name of its own, because otherwise an unicast DNS is asked for one, which may take
-            // long.
+            // Give the address a name. Otherwise unicast DNS is asked for one, which may take long.
             String host = node.replaceAll("[^A-Za-z0-9-]", "-");
             dns = JmDNS.create(InetAddress.getByAddress(host, local.getAddress()), host);
         }

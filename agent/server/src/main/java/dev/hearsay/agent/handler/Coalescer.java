@@ -12,22 +12,22 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Makes few events of many, so that a cluster that starts does not start a script for each member (Serf's coalescing, with
- * the periods of its agent). Only handlers wait for that: streams and applications hear each event at once. A function of its inputs:
- * the time is an argument, monotonic nanoseconds. Not thread-safe.
+ * Merges bursts of events, so that a starting cluster does not run a script for each member (Serf's coalescing, with
+ * the periods of its agent). Only handlers wait for it: streams and applications get each event at once. The time is an
+ * argument, in monotonic nanoseconds. Not thread-safe.
  *
- * <p>Events are held until none has come for {@link #QUIET}, and for {@link #PERIOD} at most. Of a member's events only the
- * last counts, and only if it is of another kind than the one that was handed out for that member before; updates always
- * count. Members of one kind come together in one event. Of user events that may be coalesced, those of one name count that
- * have the latest Lamport time. Member and user events are held apart from each other, and {@link #MAX_HELD} at most: then
- * they are handed out early.
+ * <p>Events are held until none has come for {@link #QUIET}, and for {@link #PERIOD} at most. Only a member's last
+ * event counts, and only if its kind differs from the last one handed out for that member. Updates always count.
+ * Members with the same kind of event are merged into one event. Among coalescable user events of one name, those with
+ * the latest Lamport time count. Member and user events are held separately, and are handed out early at
+ * {@link #MAX_HELD}.
  *
- * <p>Serf hands out an update again with each later batch (its issue 555); here each is handed out once.
+ * <p>Serf hands out an update again with each later batch (its issue 555). Here each is handed out once.
  */
 final class Coalescer {
     /** The longest that an event is held. */
     static final Duration PERIOD = Duration.ofSeconds(3);
-    /** How long nothing must come before those held are handed out. */
+    /** How long no event must come before the held ones are handed out. */
     static final Duration QUIET = Duration.ofSeconds(1);
     /** How many members, or user events, are held at most. */
     static final int MAX_HELD = 4096;
@@ -78,7 +78,10 @@ final class Coalescer {
         return usersHeld < MAX_HELD ? List.of() : flushUsers();
     }
 
-    /** How long until something has to be handed out: 0 if that time has come, {@link Long#MAX_VALUE} if nothing is held. */
+    /**
+     * Returns how long until something has to be handed out: 0 if that time has come, {@link Long#MAX_VALUE} if nothing
+     * is held.
+     */
     long waitNanos(long now) {
         return Math.min(memberWindow.waitNanos(now), userWindow.waitNanos(now));
     }
@@ -123,7 +126,7 @@ final class Coalescer {
         return events;
     }
 
-    /** From the first event held to the time when all are handed out. */
+    /** The time from the first held event until all are handed out. */
     private static final class Window {
         private boolean open;
         private long opened;

@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs scripts when something happens in a cluster. Each handler gets its events in order and one at a time: a script that rewrites a
- * load balancer's list must not run twice at once, or see a leave before the join. Different handlers run beside each other, up to
- * {@value #MAX_PARALLEL} scripts at once. So a slow script delays itself only. Member events, and user events that may be, are
- * {@linkplain Coalescer coalesced}; queries never. Thread-safe.
+ * Runs scripts when something happens in a cluster. Each handler gets its events in order and one at a time: a script
+ * that rewrites a load balancer's list must not run twice at once, or see a leave before the join. Different handlers
+ * run beside each other, up to {@value #MAX_PARALLEL} scripts at once. So a slow script delays itself only. Member
+ * events and coalescable user events are {@linkplain Coalescer coalesced}; queries never are. Thread-safe.
  */
 public final class EventHandlers implements AutoCloseable {
     /** How many scripts run at once; further ones wait for one of them to end. */
@@ -83,12 +83,12 @@ public final class EventHandlers implements AutoCloseable {
         return handlers;
     }
 
-    /** Which handlers there are. */
+    /** Returns the current handlers. */
     public synchronized List<HandlerSpec> specs() {
         return List.copyOf(handlers.keySet());
     }
 
-    /** Which script hears what, by filter as Serf's {@code info} shows them: {@code user:deploy}, {@code member-join:}. */
+    /** Returns the scripts by filter, as Serf's {@code info} shows them: {@code user:deploy}, {@code member-join:}. */
     public Map<String, String> scripts() {
         Map<String, String> scripts = new LinkedHashMap<>();
         for (HandlerSpec spec : specs()) {
@@ -97,7 +97,10 @@ public final class EventHandlers implements AutoCloseable {
         return scripts;
     }
 
-    /** Other handlers from the next event on. One that stays keeps what waits for it; one that goes works that off. */
+    /**
+     * Replaces the handlers from the next event on. A handler that stays keeps its queue, and a removed one finishes
+     * it.
+     */
     public synchronized void update(List<HandlerSpec> specs, Duration limit) {
         timeout = limit;
         Map<HandlerSpec, HandlerQueue> changed = new LinkedHashMap<>();
@@ -110,7 +113,7 @@ public final class EventHandlers implements AutoCloseable {
         handlers = changed;
     }
 
-    /** What was counted, by name. */
+    /** Returns the counters by name. */
     public Map<String, Long> counters() {
         return figures.byName();
     }
@@ -146,7 +149,7 @@ public final class EventHandlers implements AutoCloseable {
         time();
     }
 
-    /** There is at most one timer; if it comes too early, because the quiet was broken, the next is set. */
+    /** Sets the one timer. If it fires too early, because more events have come, it is set again. */
     private void time() {
         long wait = coalescer.waitNanos(System.nanoTime());
         if (!timed && wait < Long.MAX_VALUE && !timer.isShutdown()) {

@@ -12,22 +12,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What a script is run for. */
+/** An event for which a script is run. */
 sealed interface HandlerEvent {
-    /** Its kind, as filters name it. */
+    /** Returns its kind, as filters name it. */
     String kind();
 
-    /** The name of a user event or query; else empty. */
+    /** Returns the name of a user event or query; else empty. */
     String name();
 
-    /** What is written to the script's standard input, byte for byte as Serf does. */
+    /** Returns the script's standard input, byte for byte as in Serf. */
     byte[] input();
 
-    /** What only events of this kind add to the script's environment. */
+    /** Returns the environment variables that are specific to this kind of event. */
     Map<String, String> environment();
 
     /**
-     * Something happened to members.
+     * Members with the same kind of event.
      *
      * @param members at least one, each once
      */
@@ -37,7 +37,7 @@ sealed interface HandlerEvent {
             return "";
         }
 
-        /** A line for each: name, address, role and tags, with tabs between. */
+        /** Returns a line for each member: name, address, role and tags, separated by tabs. */
         @Override
         public byte[] input() {
             StringBuilder lines = new StringBuilder();
@@ -74,7 +74,7 @@ sealed interface HandlerEvent {
         }
     }
 
-    /** Somebody told everybody something. */
+    /** A user event. */
     record User(UserEvent event) implements HandlerEvent {
         @Override
         public String kind() {
@@ -102,7 +102,7 @@ sealed interface HandlerEvent {
         }
     }
 
-    /** Somebody asks something; what the script prints is the answer. */
+    /** A query. What the script prints is the answer. */
     record Query(IncomingQuery query) implements HandlerEvent {
         @Override
         public String kind() {
@@ -130,7 +130,9 @@ sealed interface HandlerEvent {
         }
     }
 
-    /** The payload, ending in a line feed: most shells' {@code read} needs one. An empty payload stays empty. */
+    /**
+     * Returns the payload with a final line feed, which most shells' {@code read} needs. An empty payload stays empty.
+     */
     private static byte[] line(Bytes payload) {
         int length = payload.length();
         boolean ended = length == 0 || payload.at(length - 1) == '\n';

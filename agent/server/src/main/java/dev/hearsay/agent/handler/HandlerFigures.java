@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What the event handlers of an agent counted, all together. */
+/** The counters of all of an agent's event handlers. */
 final class HandlerFigures {
     final AtomicLong runs = new AtomicLong();
     final AtomicLong failed = new AtomicLong();
     final AtomicLong killed = new AtomicLong();
     final AtomicLong dropped = new AtomicLong();
 
-    /** By name, as {@code info} shows them. */
+    /** Returns the counters by name, as {@code info} shows them. */
     Map<String, Long> byName() {
         Map<String, Long> figures = new TreeMap<>();
         figures.put("handler_events_dropped", dropped.get());

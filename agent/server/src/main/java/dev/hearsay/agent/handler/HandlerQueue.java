@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One handler: runs its script for one event after the other, in their order. Up to {@value #MAX_WAITING} events wait while it
- * is busy, then the oldest is dropped, counted, and reported: the newest say more about how things are. Thread-safe.
+ * One handler. It runs its script for one event after the other, in order. Up to {@value #MAX_WAITING} events wait
+ * while it is busy. Beyond that the oldest is dropped, counted and reported, because newer events say more about the
+ * present. Thread-safe.
  */
 final class HandlerQueue {
     /** How many events wait for a slow script. */
@@ -35,12 +36,7 @@ final class HandlerQueue {
     private boolean busy;
     private long dropped;
 
-    /**
-     * Whom scripts run for.
-     *
-     * @param name this node's
-     * @param tags this node's, as they are now
-     */
+    /** The node that scripts run for, with its current tags. */
     record Self(String name, Map<String, String> tags) {}
 
     HandlerQueue(
@@ -52,7 +48,7 @@ final class HandlerQueue {
         this.figures = figures;
     }
 
-    /** Has the script run for that event, some time; does not wait. */
+    /** Queues the event for the script, and returns at once. */
     synchronized void offer(HandlerEvent event) {
         if (waiting.size() == MAX_WAITING) {
             waiting.remove();
@@ -69,7 +65,7 @@ final class HandlerQueue {
                 pool.execute(this::runOne);
                 busy = true;
             } catch (RejectedExecutionException e) {
-                LOG.debug("the agent ends: script '{}' does not run any more", script);
+                LOG.debug("the agent is stopping: script '{}' is not run", script);
             }
         }
     }
@@ -135,7 +131,7 @@ final class HandlerQueue {
         });
     }
 
-    /** The reason, most likely: a shell that finds no program says so there. */
+    /** Returns the output's last line for an error message. A shell that finds no program says so there. */
     private static String lastLine(String output) {
         String text = output.strip();
         return text.isEmpty() ? "" : ": " + text.substring(text.lastIndexOf('\n') + 1);
@@ -151,7 +147,7 @@ final class HandlerQueue {
         return environment;
     }
 
-    /** A tag's name as shells can read it: capitals, digits and underscores, one for each character. */
+    /** Converts a tag's name to one that shells can read: capitals, digits and underscores, one for each character. */
     static String variable(String tag) {
         StringBuilder name = new StringBuilder(tag.length());
         tag.codePoints()

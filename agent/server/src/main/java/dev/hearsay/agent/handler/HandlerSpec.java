@@ -59,7 +59,10 @@ public record HandlerSpec(List<Filter> filters, String script) {
         return new Filter(part, "");
     }
 
-    /** As it is written, {@code user:deploy,member-join=script}; a script that hears everything stands alone. */
+    /**
+     * Returns the handler as it is written, such as {@code user:deploy,member-join=script}. A script for all events has
+     * no filter.
+     */
     @Override
     public String toString() {
         String events = filters.stream()
@@ -69,7 +72,7 @@ public record HandlerSpec(List<Filter> filters, String script) {
     }
 
     /**
-     * Whether the script hears such an event.
+     * Returns whether the script hears such an event.
      *
      * @param kind as in the filter, not {@code *}
      * @param name of a user event or query; else empty

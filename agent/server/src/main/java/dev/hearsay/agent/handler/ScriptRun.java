@@ -13,11 +13,12 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a script by {@code /bin/sh -c}, on the caller's thread. Whatever the script does, the run ends within its
- * timeout, because a script that waits for input or for a dead server is the usual trouble: then it is killed, with all processes that it
- * started and that have not detached themselves (Java cannot make a process group). Of its output
- * (both streams) the last {@value #OUTPUT_BYTES} bytes are kept, as in Serf, and the rest is read and forgotten. What processes
- * print that outlive the script is not waited for.
+ * One run of a script by {@code /bin/sh -c}, on the caller's thread.
+ *
+ * <p>Scripts often hang on input or on a dead server, so the run always ends within its timeout. The script is then
+ * killed with all its descendants that have not detached themselves (Java cannot make a process group). As in Serf, the
+ * last {@value #OUTPUT_BYTES} bytes of both output streams are kept, and the rest is discarded. The run does not wait
+ * for the output of processes that outlive the script.
  */
 final class ScriptRun {
     /** How much of the output is kept (Serf's {@code maxBufSize}). */
@@ -35,10 +36,10 @@ final class ScriptRun {
     private final Tail output = new Tail();
 
     /**
-     * A run to come.
+     * Prepares a run.
      *
-     * @param environment what the script finds besides the agent's own environment
-     * @param input what it can read from its standard input
+     * @param environment variables to add to the agent's own environment
+     * @param input the script's standard input
      */
     ScriptRun(String script, Map<String, String> environment, byte[] input) {
         this(script, environment, input, System::nanoTime);
@@ -102,12 +103,12 @@ final class ScriptRun {
         }
     }
 
-    /** What it printed, the last {@value #OUTPUT_BYTES} bytes. */
+    /** Returns the last {@value #OUTPUT_BYTES} bytes of its output. */
     byte[] output() {
         return output.content();
     }
 
-    /** How much it printed. */
+    /** Returns how much it printed. */
     long outputBytes() {
         return output.total;
     }
@@ -116,7 +117,7 @@ final class ScriptRun {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input);
         } catch (IOException e) {
-            // It has closed its input, or has ended already: it did not want to read.
+            // The script has closed its input or has ended, so it did not want the input.
             return;
         }
     }
@@ -140,7 +141,7 @@ final class ScriptRun {
             }
             output.readAvailable(out);
         } catch (IOException e) {
-            // The pipe is gone: nothing more to read. How it ended counts all the same.
+            // The pipe is gone, so there is nothing more to read. The exit code still counts.
             if (!process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 kill(process);
                 return new Ended(-1, true);
@@ -152,7 +153,10 @@ final class ScriptRun {
         return new Ended(process.exitValue(), false);
     }
 
-    /** The children are looked up while their parent lives: afterwards nothing tells whose they were. */
+    /**
+     * Kills the script and its descendants. They are listed first, because they cannot be found once their parent is
+     * dead.
+     */
     private static void kill(Process process) throws InterruptedException {
         List<ProcessHandle> children = process.descendants().toList();
         process.destroyForcibly();

@@ -33,8 +33,8 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
     }
 
     /**
-     * From now on every log event of the process goes to the ring. DEBUG lines do even if the console shows less, because
-     * {@code monitor} may ask for them later; TRACE lines only if the console wants them.
+     * Sends every log event of the process to the ring. That includes DEBUG lines even if the console shows less,
+     * because {@code monitor} may ask for them later; TRACE lines only if the console wants them.
      *
      * @param console the level that the console shows
      */
@@ -50,7 +50,7 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
         root.addAppender(appender);
     }
 
-    /** From now on the console shows that level; see {@link #install}. */
+    /** Sets the level that the console shows; see {@link #install}. */
     public static void level(LogLevel console) {
         ((LoggerContext) LoggerFactory.getILoggerFactory())
                 .getLogger("dev.hearsay")
@@ -74,7 +74,7 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
                                 : PlainText.line(message));
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
-            // The message of an exception may have a name in it.
+            // An exception's message may contain a name from the network, so it is escaped too.
             ThrowableProxyUtil.asString(thrown)
                     .lines()
                     .forEach(line -> text.append("\n\t").append(PlainText.block(line)));
@@ -92,7 +92,7 @@ public final class AgentLog extends UnsynchronizedAppenderBase<ILoggingEvent> {
         };
     }
 
-    /** Serf names the part that speaks: the agent, its RPC ("ipc"), or the layer below. */
+    /** Returns the subsystem that Serf's format names: the agent, its RPC ("ipc"), or the layer below. */
     private static String subsystem(String logger) {
         if (logger.startsWith("dev.hearsay.agent.rpc")) {
             return "agent.ipc";

@@ -17,7 +17,7 @@ public enum LogLevel {
     ERR;
 
     /**
-     * The level of that name in either case.
+     * Returns the level of that name in either case.
      *
      * @throws IllegalArgumentException if there is none; the message is the rule
      */
@@ -29,7 +29,7 @@ public enum LogLevel {
         return level;
     }
 
-    /** The level of that name in either case, or null if there is none. */
+    /** Returns the level of that name in either case, or null if there is none. */
     public static @Nullable LogLevel find(String name) {
         for (LogLevel level : values()) {
             if (level.name().equals(name.toUpperCase(Locale.ROOT))) {

@@ -15,7 +15,7 @@ final class LogQueue {
         this.capacity = capacity;
     }
 
-    /** Never waits for the writer. */
+    /** Adds a line without waiting for the writer. */
     synchronized void offer(LogLine line) {
         if (lines.size() < capacity) {
             lines.addLast(line);
@@ -38,7 +38,7 @@ final class LogQueue {
         dropped++;
     }
 
-    /** How many lines were dropped since the last report; 0 until the writer has caught up. */
+    /** Returns how many lines were dropped since the last report; 0 until the writer has caught up. */
     synchronized long reportDropped() {
         long reported = lines.isEmpty() ? dropped : 0;
         dropped -= reported;

@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The last {@value #LINES} log lines, and whoever wants to hear the next ones (Serf's {@code logWriter}). Thread-safe.
+ * The last {@value #LINES} log lines, and the subscribers for later ones (Serf's {@code logWriter}). Thread-safe.
  *
- * <p>A subscriber is called under the ring's lock, so that it sees the remembered lines and then every later one, in order,
- * none missing and none twice. It must not block and must not log.
+ * <p>A subscriber is called under the ring's lock, so that it sees the remembered lines and then every later one, in
+ * order, none missing and none twice. It must not block and must not log.
  */
 public final class LogRing {
     /** How many lines are remembered. */
@@ -36,7 +36,7 @@ public final class LogRing {
         subscribers.add(subscriber);
     }
 
-    /** No call begins after this returned. */
+    /** Removes a subscriber. No call to it begins after this has returned. */
     public synchronized void unsubscribe(Consumer<LogLine> subscriber) {
         subscribers.remove(subscriber);
     }

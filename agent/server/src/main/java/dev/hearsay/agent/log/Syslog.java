@@ -14,10 +14,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends log lines to the machine's syslog, through the program {@code logger} of util-linux: syslog listens on a socket of a
- * kind that Java cannot open. One process of it runs as long as the agent and reads lines with their priority in front. A queue
- * of {@value #QUEUE} lines is between; what does not fit is dropped, counted, and reported. If the program ends, it is started
- * again, once a minute at most.
+ * Sends log lines to the machine's syslog, through the program {@code logger} of util-linux: syslog listens on a socket
+ * of a kind that Java cannot open. One such process runs as long as the agent, and reads lines with a priority prefix.
+ * They pass through a queue of {@value #QUEUE} lines. What does not fit is dropped, counted, and reported. If the
+ * program ends, it is started again, once a minute at most.
  */
 public final class Syslog implements AutoCloseable {
     /** How many lines wait. */
@@ -68,7 +68,7 @@ public final class Syslog implements AutoCloseable {
         this.thread.setDaemon(true);
     }
 
-    /** Whether syslog has a facility of that name, in capitals. */
+    /** Returns whether syslog has a facility of that name, in capitals. */
     public static boolean isFacility(String name) {
         return FACILITIES.containsKey(name);
     }
@@ -101,7 +101,7 @@ public final class Syslog implements AutoCloseable {
         return syslog;
     }
 
-    /** Whether it works at all; the lasting process would tell nobody. */
+    /** Runs {@code logger} once to see whether it works, because the long-running process would not report that. */
     private static void probe(List<String> command) throws IOException {
         Process once = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (var said = once.getInputStream()) {
@@ -184,14 +184,14 @@ public final class Syslog implements AutoCloseable {
         out = new BufferedWriter(new OutputStreamWriter(process.getOutputStream(), StandardCharsets.UTF_8));
     }
 
-    /** Without time and level, which syslog has itself; each line of a text has its priority. */
+    /** Gives each line of a text its priority prefix, and removes time and level, which syslog adds itself. */
     static String prefixed(int facility, LogLine line) {
         String prefix = "<" + (facility * 8 + severity(line.level())) + ">";
         String text = line.text().substring(line.text().indexOf("] ") + 2);
         return prefix + text.replace("\n", "\n" + prefix) + "\n";
     }
 
-    /** Serf's mapping. */
+    /** Maps a level to syslog's severity, as Serf does. */
     private static int severity(LogLevel level) {
         return switch (level) {
             case ERR -> 3;

@@ -1,4 +1,4 @@
-/** The agent's log: Serf's line format on the console, and the last lines kept for whoever asks with {@code monitor}. */
+/** The agent's log: Serf's line format on the console, and the last lines kept for {@code monitor}. */
 @NullMarked
 package dev.hearsay.agent.log;
 

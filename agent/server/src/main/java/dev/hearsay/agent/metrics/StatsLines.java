@@ -10,13 +10,13 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * A node's figures as lines of statsd and statsite, {@code serf-agent.serf.events:3|c}: those for which Serf has a name, with
- * that name. Counters are what came since the lines before. Gauges have the host's name in theirs, as in Serf. One caller at a
- * time; events may come from other threads.
+ * Formats a node's metrics for statsd and statsite, such as {@code serf-agent.serf.events:3|c}. Only those that Serf
+ * has are sent, under Serf's names. A counter is the increase since the last call. A gauge's name includes the host's,
+ * as in Serf. One caller at a time; events may come from other threads.
  */
 final class StatsLines {
     private static final String PREFIX = "serf-agent.";
-    /** A node's figure, and Serf's name for it. */
+    /** Serf's name for each of the node's metrics. */
     private static final Map<String, String> GAUGES = new LinkedHashMap<>();
 
     private static final Map<String, String> SAMPLES = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ final class StatsLines {
     private final Map<MemberEvent.Kind, Long> counted = new EnumMap<>(MemberEvent.Kind.class);
 
     /**
-     * Lines of one node.
+     * Creates the lines of one node.
      *
      * @param host the host's name; its dots stay, as in go-metrics
      */
@@ -64,7 +64,7 @@ final class StatsLines {
         counted.merge(event.kind(), 1L, Long::sum);
     }
 
-    /** The lines for these figures, each ending in a line feed; counters that stood still are left out. */
+    /** Returns the lines for these metrics, each ending in a line feed. Counters that have not changed are left out. */
     synchronized List<String> next(Map<String, ?> figures) {
         List<String> lines = new ArrayList<>();
         GAUGES.forEach((figure, name) -> {

@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends a node's figures to a statsd by UDP, to a statsite by TCP, or to both, every {@value #SECONDS} seconds from a thread of
- * its own. Figures that cannot be sent are lost; the log says so when it begins and when it ends.
+ * Sends a node's metrics to a statsd by UDP, to a statsite by TCP, or to both, every {@value #SECONDS} seconds from a
+ * thread of its own. Metrics that cannot be sent are lost. The log says when such a failure begins and ends.
  */
 public final class StatsSender implements AutoCloseable {
-    /** How often. */
+    /** The interval between two sends. */
     static final int SECONDS = 10;
     /** Longest datagram: what fits into an Ethernet frame. */
     static final int PACKET_BYTES = 1400;
@@ -80,17 +80,17 @@ public final class StatsSender implements AutoCloseable {
             }
             if (failing) {
                 failing = false;
-                LOG.info("Figures are sent again");
+                LOG.info("Metrics are being sent again");
             }
         } catch (IOException | IllegalArgumentException e) {
             if (!failing) {
                 failing = true;
-                LOG.warn("Figures cannot be sent: {}", e.getMessage());
+                LOG.warn("Metrics cannot be sent: {}", e.getMessage());
             }
         }
     }
 
-    /** As many whole lines in each as fit. */
+    /** Sends as many whole lines in each packet as fit. */
     static void sendPackets(List<String> lines, InetSocketAddress to) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
             StringBuilder packet = new StringBuilder();

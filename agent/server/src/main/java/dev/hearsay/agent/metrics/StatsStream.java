@@ -38,7 +38,7 @@ final class StatsStream implements AutoCloseable {
                 socket.close();
             }
         } catch (IOException e) {
-            // Whatever it says, nobody uses it any more.
+            // The socket is discarded anyway.
             return;
         } finally {
             socket = null;

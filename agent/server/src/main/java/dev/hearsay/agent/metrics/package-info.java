@@ -1,4 +1,4 @@
-/** The agent's figures for others' collectors: statsd and statsite, under the names that Serf uses for them. */
+/** The agent's metrics for statsd and statsite, under the names that Serf uses for them. */
 @NullMarked
 package dev.hearsay.agent.metrics;
 

@@ -19,13 +19,12 @@ import java.util.stream.Stream;
 public final class StateService {
     private final Cluster cluster;
 
-    /** The state that the members of a cluster share. */
     public StateService(Cluster cluster) {
         this.cluster = cluster;
     }
 
     /**
-     * Where something stands.
+     * A place in shared state.
      *
      * @param collection its name; of a fact, the member
      * @param key of a fact or in a map, or the element of a set; empty for a counter and a register
@@ -37,7 +36,7 @@ public final class StateService {
     }
 
     /**
-     * Whether this agent takes part in shared state; if not, everything would seem empty.
+     * Returns whether this agent takes part in shared state; if not, everything would seem empty.
      *
      * @throws IllegalStateException if this cluster has none
      */
@@ -45,17 +44,20 @@ public final class StateService {
         return state().config().enabled();
     }
 
-    /** The state itself, for all that is not said here. */
+    /** Returns the state itself, for anything that this class does not offer. */
     public State state() {
         return cluster.state();
     }
 
-    /** Where a fact of this agent's own member stands: it writes no other. */
+    /** Returns the place of a fact of this agent's own member, the only facts that it can write. */
     public Place ownFact(Bytes key) {
         return new Place(StateType.FACT, cluster.self().name(), key);
     }
 
-    /** What stands there: the value of a key, the values of a register, the element of a set itself. None of a counter. */
+    /**
+     * Returns what is at that place: a key's value, a register's values, or the element of a set itself. A counter has
+     * none.
+     */
     public List<byte[]> values(Place at) {
         StateView view = state().snapshot();
         return switch (at.type()) {
@@ -71,7 +73,7 @@ public final class StateService {
         };
     }
 
-    /** How many facts, keys, elements or values there are in a collection; a counter has one. */
+    /** Returns how many facts, keys, elements or values there are in a collection; a counter has one. */
     public static int size(StateView view, StateType type, String collection) {
         return switch (type) {
             case FACT, MAP, SET ->

@@ -26,7 +26,7 @@ final class EventFilter {
     }
 
     /**
-     * The filter that the text describes; an empty text is {@code *}.
+     * Parses a filter; an empty text is {@code *}.
      *
      * @throws RpcException "Invalid event filter" if a part of it is unknown
      */
@@ -51,23 +51,23 @@ final class EventFilter {
         return new EventFilter(wanted);
     }
 
-    /** The event's name on the wire, or an empty text if this stream does not want it. */
+    /** Returns the event's name on the wire, or an empty text if this stream does not want it. */
     String nameIfWanted(MemberEvent event) {
         String name = EventNames.of(event.kind());
         return wanted.contains(name) ? name : "";
     }
 
-    /** Whether this stream wants it. */
+    /** Returns whether this stream wants it. */
     boolean wants(UserEvent event) {
         return wanted.contains(EventNames.USER) || wanted.contains(EventNames.USER + ":" + event.name());
     }
 
-    /** Whether this stream wants it. */
+    /** Returns whether this stream wants it. */
     boolean wants(IncomingQuery query) {
         return wanted.contains(EventNames.QUERY) || wanted.contains(EventNames.QUERY + ":" + query.name());
     }
 
-    /** Whether the client asked for events that only Hearsay has. */
+    /** Returns whether the client asked for events that only Hearsay has. */
     boolean extended() {
         return extended;
     }

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * What {@code members-filtered} asks for: regular expressions on name, status and tags, each of which must match the whole
- * value. An empty expression for name or status matches everything; one for a tag matches only an empty value, as which a
- * missing tag reads.
+ * What {@code members-filtered} asks for: regular expressions on name, status and tags, each of which must match the
+ * whole value. An empty expression for name or status matches everything; one for a tag matches only an empty value or
+ * a missing tag.
  *
  * <p>The expressions are RE2's, as in Go, and bounded as those of queries are ({@link QueryFilters#pattern}).
  */
@@ -34,7 +34,7 @@ final class MemberFilter {
         }
     }
 
-    /** Whether every expression matches. */
+    /** Returns whether every expression matches. */
     boolean matches(RpcMember member) {
         for (Rule rule : rules) {
             if (!rule.pattern.matches(rule.value.apply(member))) {

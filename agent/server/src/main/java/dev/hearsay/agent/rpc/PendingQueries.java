@@ -6,8 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The queries that a client was told of and may still answer, by a number of the client's own: 1 for its first. Those whose
- * time is over are forgotten; if {@value #MAX} others wait, the oldest is, too. Any thread.
+ * The queries that a client has received and may still answer, numbered from 1 for each client. At the limit of
+ * {@value #MAX}, expired queries are forgotten, or else the oldest. Thread-safe.
  */
 final class PendingQueries {
     /** Most queries that wait for one client's answer. */
@@ -28,7 +28,7 @@ final class PendingQueries {
         return lastId;
     }
 
-    /** The query of that number, unless it is over or was never there. */
+    /** Returns the query of that number, unless it is over or was never there. */
     synchronized @Nullable IncomingQuery find(long id) {
         IncomingQuery query = queries.get(id);
         return query == null || over(query) ? null : query;

@@ -44,7 +44,7 @@ final class RpcActions {
     }
 
     /**
-     * What a command came to.
+     * The result of a command.
      *
      * @param error empty for none
      * @param body of the reply, if the command has one, with an error or without
@@ -85,9 +85,9 @@ final class RpcActions {
     }
 
     /**
-     * The query that a request asks for.
+     * Builds the query that a request describes.
      *
-     * @throws RpcException if it makes no sense
+     * @throws RpcException if it is invalid
      */
     static QueryRequest question(RpcMap body) throws RpcException {
         try {
@@ -181,7 +181,7 @@ final class RpcActions {
         return map();
     }
 
-    /** A member without a coordinate has Go's zero value, and {@code Ok} says so. */
+    /** Returns a member's coordinate. Without one, the reply has Go's zero value and {@code Ok} is false. */
     private Map<String, @Nullable Object> coordinate(String name) throws RpcException {
         Optional<Coordinate> known = await(cluster.coordinate(name));
         Map<String, @Nullable Object> shown = known.map(at -> map(
@@ -253,12 +253,12 @@ final class RpcActions {
         }
     }
 
-    /** What failed, in words. */
+    /** Returns a failure's message. */
     static String reason(Throwable failure) {
         return String.valueOf(cause(failure).getMessage());
     }
 
-    /** What failed, without what futures wrap around it. */
+    /** Unwraps a failure from the exceptions that futures put around it. */
     static Throwable cause(Throwable failure) {
         boolean wrapped = failure instanceof ExecutionException || failure instanceof CompletionException;
         Throwable cause = failure.getCause();

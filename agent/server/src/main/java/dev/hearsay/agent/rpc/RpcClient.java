@@ -19,9 +19,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a running agent, Hearsay's or Serf's. One request at a time. After {@link #stream} or {@link #monitor} call only
- * these, {@link #respond} and {@link #next}, after {@link StateClient#watch} only {@link #next}, after {@link #query} only {@link #nextAnswer}, and after an exception
- * only {@link #close}. Not thread-safe, except that {@link #close} may be called from another thread.
+ * A client of a running agent, Hearsay's or Serf's, with one request at a time. Some calls limit what may follow:
+ *
+ * <ul>
+ *   <li>after {@link #stream} or {@link #monitor}: only these, {@link #respond} and {@link #next}
+ *   <li>after {@link StateClient#watch}: only {@link #next}
+ *   <li>after {@link #query}: only {@link #nextAnswer}
+ *   <li>after an exception: only {@link #close}
+ * </ul>
+ *
+ * <p>Not thread-safe, except that {@link #close} may be called from another thread.
  */
 public final class RpcClient implements AutoCloseable {
     /** How long to wait for a connection, and for each answer until the agent has let us in. */
@@ -72,7 +79,7 @@ public final class RpcClient implements AutoCloseable {
     }
 
     /**
-     * The members that match, in the agent's order. Expressions are anchored; an empty one matches everything.
+     * Returns the members that match, in the agent's order. Expressions are anchored; an empty one matches everything.
      *
      * @param tags expressions by tag
      */
@@ -81,7 +88,10 @@ public final class RpcClient implements AutoCloseable {
         return members(map("Name", name, "Status", status, "Tags", tags));
     }
 
-    /** The same, but only name, address, status and tags are certain to be set. Serf's agents skip the unknown key and send everything. */
+    /**
+     * Works like {@link #members}, but only name, address, status and tags are certain to be set. Serf's agents skip
+     * the unknown key and send everything.
+     */
     public List<RpcMember> briefMembers(String name, String status, Map<String, String> tags)
             throws IOException, RpcException {
         return members(map("Brief", true, "Name", name, "Status", status, "Tags", tags));
@@ -102,23 +112,26 @@ public final class RpcClient implements AutoCloseable {
         return joining;
     }
 
-    /** Has the agent join through the addresses; returns how many answered. An agent of ours does not count itself, Serf's does. */
+    /**
+     * Makes the agent join through the addresses, and returns how many answered. Hearsay's agent does not count itself,
+     * but Serf's does.
+     */
     public int join(Collection<String> addresses, boolean replay) throws IOException, RpcException {
         return (int) call(RpcCommand.JOIN, map("Existing", addresses, "Replay", replay))
                 .number("Num");
     }
 
-    /** Has the agent leave and exit; returns when it has left. */
+    /** Makes the agent leave and exit, and returns when it has left. */
     public void leave() throws IOException, RpcException {
         call(RpcCommand.LEAVE, map());
     }
 
-    /** Has a failed member regarded as left; with {@code prune}, forgotten at once. */
+    /** Marks a failed member as left. With {@code prune}, it is forgotten at once. */
     public void forceLeave(String name, boolean prune) throws IOException, RpcException {
         call(RpcCommand.FORCE_LEAVE, map("Node", name, "Prune", prune));
     }
 
-    /** The agent's figures: maps by section. */
+    /** Returns the agent's metrics, as maps by section. */
     public RpcMap stats() throws IOException, RpcException {
         return call(RpcCommand.STATS, map());
     }
@@ -150,14 +163,14 @@ public final class RpcClient implements AutoCloseable {
     }
 
     /**
-     * What comes next of a query: a map with {@code Type}, which is {@code ack} or {@code response}, {@code From} and {@code
-     * Payload}; null when the query is over. Blocks.
+     * Waits for a query's next record: a map with {@code Type} ({@code ack} or {@code response}), {@code From} and
+     * {@code Payload}. Returns null when the query is over.
      *
      * @throws IOException if the connection ended
      */
     public @Nullable RpcMap nextAnswer() throws IOException, RpcException {
         RpcMap item = next();
-        // An agent of Serf's whose query is just ending may say that nobody has answered nothing, again and again.
+        // While a query ends, Serf's agent may send many records without a sender or payload.
         while (item.text("From").isEmpty() && !item.text("Type").equals(RpcQuery.DONE_TYPE)) {
             item = next();
         }
@@ -175,17 +188,17 @@ public final class RpcClient implements AutoCloseable {
         }
     }
 
-    /** Has all members accept the key, which is Base64. */
+    /** Makes all members accept the key, which is Base64. */
     public KeyReply installKey(String key) throws IOException, RpcException {
         return keys(RpcCommand.INSTALL_KEY, map("Key", key));
     }
 
-    /** Has all members encrypt with the key. */
+    /** Makes all members encrypt with the key. */
     public KeyReply useKey(String key) throws IOException, RpcException {
         return keys(RpcCommand.USE_KEY, map("Key", key));
     }
 
-    /** Has all members forget the key. */
+    /** Makes all members forget the key. */
     public KeyReply removeKey(String key) throws IOException, RpcException {
         return keys(RpcCommand.REMOVE_KEY, map("Key", key));
     }
@@ -195,7 +208,7 @@ public final class RpcClient implements AutoCloseable {
         return keys(RpcCommand.LIST_KEYS, map());
     }
 
-    /** The network coordinate of a member, if the agent has one. */
+    /** Returns the network coordinate of a member, if the agent has one. */
     public Optional<Coordinate> coordinate(String member) throws IOException, RpcException {
         RpcMap body = call(RpcCommand.GET_COORDINATE, map("Node", member));
         RpcMap at = body.map("Coord");
@@ -220,7 +233,7 @@ public final class RpcClient implements AutoCloseable {
     }
 
     /**
-     * The next item of a stream or monitor, or the next part of a list; blocks.
+     * Waits for the next item of a stream or monitor, or the next part of a list.
      *
      * @throws IOException if the connection ended
      */
@@ -232,7 +245,7 @@ public final class RpcClient implements AutoCloseable {
         return required();
     }
 
-    /** What this agent knows of the cluster's shared state, and how to change it; Serf's agents hang up. */
+    /** Returns a client for shared state. Serf's agents hang up on its commands. */
     public StateClient state() {
         return new StateClient(this);
     }
@@ -242,7 +255,7 @@ public final class RpcClient implements AutoCloseable {
         return new MessageClient(this);
     }
 
-    /** The services of the cluster, and how to change this agent's; Serf's agents hang up. */
+    /** Returns a client for services. Serf's agents hang up on its commands. */
     public ServiceClient services() {
         return new ServiceClient(this);
     }
@@ -256,7 +269,7 @@ public final class RpcClient implements AutoCloseable {
         }
     }
 
-    /** Unlike others, these commands have something to tell even when they fail. */
+    /** Runs a command about keys. Unlike other commands, these have a useful body even when they fail. */
     private KeyReply keys(RpcCommand command, Map<String, @Nullable Object> body) throws IOException, RpcException {
         long wanted = send(command, body);
         RpcMap header = answer(wanted);

@@ -7,9 +7,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands of Serf's RPC, and behind them our own about shared state, messages and services: their names, whether a request carries a body, and the body that goes with an error. Serf's
- * client reads a body after every reply to a command that has one, even a reply that reports an error; without it the
- * client would take the next reply for the body.
+ * The commands of Serf's RPC, followed by our own about shared state, messages and services: their names, whether a
+ * request carries a body, and the body that goes with an error. Serf's client reads a body after every reply to a
+ * command that has one, even a reply that reports an error; without it the client would take the next reply for the
+ * body.
  */
 enum RpcCommand {
     HANDSHAKE("handshake", true, false),
@@ -64,27 +65,27 @@ enum RpcCommand {
         this.replyBody = replyBody;
     }
 
-    /** The command of that name, or null. */
+    /** Returns the command of that name, or null. */
     static @Nullable RpcCommand find(String name) {
         return BY_NAME.get(name);
     }
 
-    /** The name on the wire. */
+    /** Returns the name on the wire. */
     String wireName() {
         return wireName;
     }
 
-    /** Whether a second map follows the request's header. */
+    /** Returns whether a second map follows the request's header. */
     boolean hasRequestBody() {
         return requestBody;
     }
 
-    /** Whether a reply carries a body. */
+    /** Returns whether a reply carries a body. */
     boolean hasReplyBody() {
         return replyBody;
     }
 
-    /** What follows the header of an error reply, or null if nothing does. */
+    /** Returns what follows the header of an error reply, or null if nothing does. */
     @Nullable Map<String, @Nullable Object> errorBody() {
         return switch (this) {
             case MEMBERS, MEMBERS_FILTERED -> map("Members", null);

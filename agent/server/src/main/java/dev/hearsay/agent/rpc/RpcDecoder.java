@@ -40,7 +40,7 @@ final class RpcDecoder {
     }
 
     /**
-     * The next map, or null if the peer closed the connection before it began.
+     * Returns the next map, or null if the peer closed the connection before it began.
      *
      * @throws MalformedException if what came is not a map, or exceeds a bound
      * @throws IOException if the connection failed, also when it ended within a map
@@ -49,7 +49,7 @@ final class RpcDecoder {
         return next(usualMaxBytes);
     }
 
-    /** The same with another bound for this one map. */
+    /** Reads the next map with a different bound. */
     @Nullable RpcMap next(long maxBytes) throws IOException {
         in.allow(unpacker.getTotalReadBytes(), maxBytes);
         try {
@@ -165,7 +165,7 @@ final class RpcDecoder {
             super(in);
         }
 
-        /** A new map begins at that byte of the connection. */
+        /** Starts the bound for a new map, which begins at that byte of the connection. */
         void allow(long consumed, long bytes) {
             maxBytes = bytes;
             start = consumed;

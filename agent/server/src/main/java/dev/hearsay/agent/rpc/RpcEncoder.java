@@ -33,7 +33,7 @@ final class RpcEncoder {
     }
 
     /**
-     * A message from names and values, in the order given.
+     * Builds a message from names and values, in the order given.
      *
      * @param pairs name, value, name, value...
      */
@@ -45,7 +45,7 @@ final class RpcEncoder {
         return map;
     }
 
-    /** Bytes as Go writes them: none at all as nil. */
+    /** Converts bytes as Go writes them: nil if there are none. */
     static byte @Nullable [] bytesOrNull(Bytes bytes) {
         return bytes.length() == 0 ? null : bytes.toArray();
     }

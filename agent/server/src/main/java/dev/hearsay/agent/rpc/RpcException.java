@@ -4,7 +4,6 @@ package dev.hearsay.agent.rpc;
 public final class RpcException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** With what was said. */
     public RpcException(String message) {
         super(message);
     }

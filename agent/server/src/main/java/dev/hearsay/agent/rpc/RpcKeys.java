@@ -20,9 +20,9 @@ final class RpcKeys {
     }
 
     /**
-     * Carries out a command. That members could not do it is an error with a body: it says which, and why.
+     * Carries out a command. If members fail to do it, the error has a body that says which and why.
      *
-     * @throws RpcException if the key is none
+     * @throws RpcException if the key is invalid
      */
     RpcActions.Result perform(RpcCommand command, RpcMap body) throws RpcException {
         if (command == RpcCommand.LIST_KEYS) {
@@ -63,7 +63,10 @@ final class RpcKeys {
         }
     }
 
-    /** Where Go's decoder stops: at the first character that cannot be there, or where an incomplete group begins; else -1. */
+    /**
+     * Returns where Go's decoder would stop: at the first invalid character, or at the start of an incomplete group;
+     * otherwise -1.
+     */
     private static int firstWrong(String base64) {
         int data = 0;
         while (data < base64.length() && ALPHABET.indexOf(base64.charAt(data)) >= 0) {

@@ -19,72 +19,72 @@ public final class RpcMap {
         this.values = values;
     }
 
-    /** The names, in the order they came. */
+    /** Returns the names, in the order they came. */
     public Iterable<String> names() {
         return values.keySet();
     }
 
-    /** Whether a value of that name came, nil included. */
+    /** Returns whether a value of that name came, nil included. */
     public boolean has(String name) {
         return values.containsKey(name);
     }
 
-    /** What came under that name, as it came: bytes, a number, a flag, a list, a map; null if nothing did. */
+    /** Returns the value as it was decoded: bytes, a number, a flag, a list or a map; null if there is none. */
     @Nullable Object raw(String name) {
         return values.get(name);
     }
 
-    /** The text of that name; empty if there is none. */
+    /** Returns the text of that name; empty if there is none. */
     public String text(String name) {
         return values.get(name) instanceof byte[] bytes ? text(bytes) : "";
     }
 
-    /** The number of that name; 0 if there is none. */
+    /** Returns the number of that name; 0 if there is none. */
     public long number(String name) {
         return values.get(name) instanceof Long number ? number : 0;
     }
 
-    /** The number of that name, which need not be whole; 0 if there is none. */
+    /** Returns the number of that name, which need not be whole; 0 if there is none. */
     public double decimal(String name) {
         return optionalDecimal(name).orElse(0);
     }
 
-    /** The same; empty if there is none. */
+    /** Returns the number of that name; empty if there is none. */
     OptionalDouble optionalDecimal(String name) {
         return values.get(name) instanceof Number number
                 ? OptionalDouble.of(number.doubleValue())
                 : OptionalDouble.empty();
     }
 
-    /** The numbers in the list of that name. */
+    /** Returns the numbers in the list of that name. */
     public double[] decimals(String name) {
         return list(name).stream()
                 .mapToDouble(each -> each instanceof Number number ? number.doubleValue() : 0)
                 .toArray();
     }
 
-    /** The flag of that name; false if there is none. */
+    /** Returns the flag of that name; false if there is none. */
     public boolean flag(String name) {
         Object value = values.get(name);
         return value instanceof Boolean flag ? flag : value instanceof Long number && number != 0;
     }
 
-    /** Whether bytes, or a text, came under that name. */
+    /** Returns whether bytes, or a text, came under that name. */
     public boolean isBytes(String name) {
         return values.get(name) instanceof byte[];
     }
 
-    /** The bytes of that name; none if there are none. */
+    /** Returns the bytes of that name; none if there are none. */
     public byte[] bytes(String name) {
         return values.get(name) instanceof byte[] bytes ? bytes.clone() : new byte[0];
     }
 
-    /** The map of that name; an empty one if there is none. */
+    /** Returns the map of that name; an empty one if there is none. */
     public RpcMap map(String name) {
         return values.get(name) instanceof RpcMap map ? map : new RpcMap(Map.of());
     }
 
-    /** The maps in the list of that name. */
+    /** Returns the maps in the list of that name. */
     public List<RpcMap> maps(String name) {
         List<RpcMap> maps = new ArrayList<>();
         for (Object each : list(name)) {
@@ -95,7 +95,7 @@ public final class RpcMap {
         return maps;
     }
 
-    /** The texts in the list of that name. */
+    /** Returns the texts in the list of that name. */
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
         for (Object each : list(name)) {
@@ -106,7 +106,7 @@ public final class RpcMap {
         return texts;
     }
 
-    /** This map as texts by name, in the order they came. */
+    /** Returns this map as texts by name, in the order they came. */
     public Map<String, String> asTexts() {
         return putTexts(new LinkedHashMap<>());
     }
@@ -123,7 +123,7 @@ public final class RpcMap {
         return values.get(name) instanceof List<?> list ? list : List.of();
     }
 
-    /** The value of that name, for a person. */
+    /** Formats the value of that name for a person. */
     public String show(String name) {
         return show(values.get(name));
     }
@@ -132,7 +132,7 @@ public final class RpcMap {
         return new String(bytes, StandardCharsets.UTF_8);
     }
 
-    /** For people and for comparing: keys as they came, byte strings as text. */
+    /** Returns a form for people and for comparisons: keys in their order, byte strings as text. */
     @Override
     public String toString() {
         StringBuilder out = new StringBuilder("{");

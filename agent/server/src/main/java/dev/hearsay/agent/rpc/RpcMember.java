@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param name unique in the cluster
  * @param ip where it listens
  * @param port 0 to 65535
- * @param tags what it says of itself, ordered by key
+ * @param tags its tags, ordered by key
  * @param status alive, leaving, left or failed: Serf's words; a suspect is alive
  * @param suspect whether somebody could not reach it; only Hearsay agents say so
  * @param protocolMin lowest memberlist protocol it understands
@@ -57,7 +57,7 @@ public record RpcMember(
         return of(member, null);
     }
 
-    /** A member, and how suspicious its silence is; null if it is not judged by its heartbeats. */
+    /** Converts a member. {@code phi} is null if it is not judged by its heartbeats. */
     static RpcMember of(ClusterMember member, @Nullable Double phi) {
         boolean suspect = member.status() == ClusterMember.Status.SUSPECT;
         List<String> capabilities = new ArrayList<>(member.capabilities().size());
@@ -82,7 +82,7 @@ public record RpcMember(
                 phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi));
     }
 
-    /** A member as an agent sent it. */
+    /** Reads a member that an agent has sent. */
     public static RpcMember read(RpcMap map) {
         return new RpcMember(
                 map.text("Name"),
@@ -103,8 +103,8 @@ public record RpcMember(
     }
 
     /**
-     * As Serf writes it, keys in its order. {@code Capabilities}, {@code Phi}, {@code Restarting} and {@code Suspect} are ours: they are
-     * there only for a member that has some, or is one, and Go's decoder skips keys it does not know.
+     * Writes the member as Serf does, with keys in its order. {@code Capabilities}, {@code Phi}, {@code Restarting} and
+     * {@code Suspect} are ours. They appear only where they apply, and Go's decoder skips keys that it does not know.
      */
     void write(MsgpackOutput out) {
         int ours =
@@ -136,7 +136,7 @@ public record RpcMember(
         writeTags(out);
     }
 
-    /** Only what a plain list shows. */
+    /** Writes only what a plain list shows. */
     void writeBrief(MsgpackOutput out) {
         out.packMapHeader(BRIEF_FIELDS);
         out.key("Addr").packBinary(ip.getAddress());
@@ -151,13 +151,13 @@ public record RpcMember(
         tags.forEach((key, value) -> out.key(key).packString(value));
     }
 
-    /** {@code ip:port}, as Serf prints it: an IPv6 address in brackets. */
+    /** Returns {@code ip:port} as Serf prints it, with an IPv6 address in brackets. */
     public String address() {
         String host = host();
         return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
     }
 
-    /** The IP address as text. Java writes every group of an IPv6 address; Go, and we, leave out the longest run of zeros. */
+    /** Returns the IP address as text. Like Go, and unlike Java, it leaves out the longest run of zeros in IPv6. */
     public String host() {
         return IpText.text(ip.getAddress());
     }

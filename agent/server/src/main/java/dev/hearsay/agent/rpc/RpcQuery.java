@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query on behalf of a client: a reply to the request, then a record for each ack and each answer as they come, then one
- * that says it is over. Unlike Serf's, that comes when all have answered, and a moment later.
+ * A query on behalf of a client: a reply to the request, then a record for each ack and each answer as they come, then
+ * one that says it is over. Unlike in Serf, that comes shortly after all have answered.
  *
- * <p>The reply says whether the query could be sent. That shows in the first thing that happens to it; a query to which nobody
- * answers counts as sent after {@value #REPLY_MILLIS} ms.
+ * <p>The reply says whether the query could be sent. Its first ack, answer or failure shows that. A query without any
+ * counts as sent after {@value #REPLY_MILLIS} ms.
  */
 final class RpcQuery implements QueryListener {
     /** How long the reply waits for a reason to refuse. */
@@ -50,7 +50,7 @@ final class RpcQuery implements QueryListener {
     private @Nullable CompletableFuture<QueryResult> outcome;
 
     /**
-     * A query that is not asked yet.
+     * Creates a query that is not asked yet.
      *
      * @param seq the request's number
      * @param dropped counts the records that a slow client loses
@@ -126,7 +126,7 @@ final class RpcQuery implements QueryListener {
         } else if (first) {
             sender.send(seq, item.error(), null);
         } else {
-            // Too late for an error: the client reads records. It learns at least that nothing more comes.
+            // It is too late for an error, as the client is reading records. At least tell it that no more come.
             sender.send(seq, "", DONE.body());
         }
     }

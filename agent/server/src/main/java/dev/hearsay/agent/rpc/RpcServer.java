@@ -46,7 +46,7 @@ public final class RpcServer implements AutoCloseable {
      */
     record Context(Cluster cluster, LogRing log, String authKey, Host host, Figures figures, RpcState state) {}
 
-    /** What the agent does for the server. Any thread. */
+    /** What the server needs from the agent. Thread-safe. */
     @FunctionalInterface
     public interface Host {
         /** Ends the process: called after a {@code leave} command was carried out and answered. */
@@ -61,12 +61,12 @@ public final class RpcServer implements AutoCloseable {
             return "";
         }
 
-        /** What the agent itself counted, by name. */
+        /** Returns the agent's own metrics, by name. */
         default Map<String, ?> figures() {
             return Map.of();
         }
 
-        /** The scripts that handle events, by filter, as {@code info} shows them. */
+        /** Returns the scripts that handle events, by filter, as {@code info} shows them. */
         default Map<String, String> eventHandlers() {
             return Map.of();
         }
@@ -121,12 +121,12 @@ public final class RpcServer implements AutoCloseable {
         return server;
     }
 
-    /** Where it listens. */
+    /** Returns where it listens. */
     public InetSocketAddress address() {
         return (InetSocketAddress) listener.getLocalSocketAddress();
     }
 
-    /** What it counted, by name. */
+    /** Returns its counters, by name. */
     public Map<String, Long> counters() {
         return context.figures().byName();
     }
@@ -155,7 +155,7 @@ public final class RpcServer implements AutoCloseable {
         }
     }
 
-    /** Out of file descriptors, for one: trying again at once would only burn a core. */
+    /** Pauses after a failed accept, such as for lack of file descriptors. Retrying at once would only burn a core. */
     private static void pauseAfterFailure() {
         try {
             Thread.sleep(100);

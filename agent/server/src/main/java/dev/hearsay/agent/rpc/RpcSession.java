@@ -16,14 +16,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection: reads a request, has it carried out, answers, and so on until the client goes, speaks nonsense or
- * breaks the order (handshake first, then authentication if a token is set).
+ * One client's connection: it reads, runs and answers requests until the client goes, sends malformed data or breaks
+ * the order (handshake first, then authentication if a token is set).
  *
  * <p>{@link #run} belongs to one thread. Replies come from that thread and from the queues of the client's streams, one
  * whole message at a time.
  */
 final class RpcSession {
-    /** Longest request: room for the longest value of shared state, and what is said about it. */
+    /** Longest request: room for the longest value of shared state, and the other fields. */
     static final int MAX_REQUEST_BYTES = StateConfig.MOST_VALUE_BYTES + (1 << 16);
     /** The one version of the protocol that there is. */
     static final int VERSION = 1;
@@ -114,7 +114,7 @@ final class RpcSession {
         } catch (RpcException e) {
             reply(seq, String.valueOf(e.getMessage()), command.errorBody());
         } catch (RuntimeException e) {
-            // A mistake of ours, or the node has stopped: this client hears of it, and others are not concerned.
+            // This is a bug of ours, or the node has stopped. Tell this client; others are not affected.
             LOG.error("command '{}' failed", name, e);
             reply(seq, "The agent failed: " + RpcActions.reason(e), command.errorBody());
         }
@@ -176,7 +176,9 @@ final class RpcSession {
         return part;
     }
 
-    /** The reply goes out before the first item does, and nothing is missed in between. */
+    /**
+     * Replies and then starts the queue, so that the reply precedes the first item and nothing is missed in between.
+     */
     private void begin(SendQueue queue, long seq) throws IOException {
         reply(seq, "", null);
         queue.start();

@@ -26,39 +26,37 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out our own commands about shared state, beside Serf's 20 over the same connection. One for all sessions. Any thread; a write
- * blocks until this member has it, durably if it has a store.
+ * Carries out our own commands about shared state, beside Serf's 20 over the same connection. All sessions share one
+ * instance. Thread-safe; a write blocks until this member has it, durably if it has a store.
  *
- * <p>Requests and replies are maps as Serf's are: a header, a body. Unknown fields are ignored. One that breaks a rule is an error that
- * names it, counted as {@code rpc_state_refused}. Texts may come as {@code str} or {@code bin}.
+ * <p>Requests and replies are maps as Serf's are: a header, a body. Unknown fields are ignored. One that breaks a rule
+ * is an error that names it, counted as {@code rpc_state_refused}. Texts may come as {@code str} or {@code bin}.
  *
  * <table>
- *   <caption>Commands</caption>
- *   <tr><th>command</th><th>fields</th><th>reply</th></tr>
- *   <tr><td>{@code state-get}</td>
- *     <td>{@code Type}: {@code fact}, {@code map}, {@code set}, {@code counter} or {@code register}. {@code Collection}: its name; of a fact
- *       the member, empty for the agent's own. {@code Key}: the key; of a set the element</td>
- *     <td>{@code Found}; {@code Values}, a list of bytes; {@code Number} of a counter</td></tr>
- *   <tr><td>{@code state-list}</td>
- *     <td>{@code Type}, {@code Collection}; either may be empty</td>
- *     <td>{@code Items} and {@code More}. Without a collection, items have {@code Type}, {@code Name}, and {@code Count} or, of counters,
- *       {@code Number}; with one, {@code Key} and {@code Value} as far as the type has them. While {@code More} is true, another header and
- *       body follow. All are of one moment</td></tr>
- *   <tr><td>{@code state-write}</td>
- *     <td>{@code Operation}: {@code fact-put}, {@code fact-delete}, {@code map-put}, {@code map-delete}, {@code set-add}, {@code set-remove},
- *       {@code counter-add}, {@code register-set} or {@code register-clear}. {@code Collection}, {@code Key}, {@code Value}, {@code Amount},
- *       {@code TimeToLive} in nanoseconds, as far as it needs them</td>
- *     <td>{@code Changed}, false if what was to be removed was not there; {@code Number}, the value of a counter after that</td></tr>
- *   <tr><td>{@code state-watch}</td>
- *     <td>{@code Type}, {@code Collection}; empty for all</td>
- *     <td>nothing; then for each change a header and {@code Type}, {@code Collection}, {@code Key}, {@code Before} and {@code After} as far as
- *       there was or is something, {@code Number} of a counter instead, {@code Written} in milliseconds since 1970, {@code Own}. {@code Gap}
- *       alone: so many were lost here. {@code stop} ends it</td></tr>
+ * <caption>Commands</caption>
+ * <tr><th>command</th><th>fields</th><th>reply</th></tr>
+ * <tr><td>{@code state-get}</td> <td>{@code Type}: {@code fact}, {@code map}, {@code set}, {@code counter} or
+ * {@code register}. {@code Collection}: its name; of a fact the member, empty for the agent's own. {@code Key}: the
+ * key; of a set the element</td> <td>{@code Found}; {@code Values}, a list of bytes; {@code Number} of a
+ * counter</td></tr>
+ * <tr><td>{@code state-list}</td> <td>{@code Type}, {@code Collection}; either may be empty</td> <td>{@code Items} and
+ * {@code More}. Without a collection, items have {@code Type}, {@code Name}, and {@code Count} or, of counters,
+ * {@code Number}; with one, {@code Key} and {@code Value} as far as the type has them. While {@code More} is true,
+ * another header and body follow. All come from one snapshot</td></tr>
+ * <tr><td>{@code state-write}</td> <td>{@code Operation}: {@code fact-put}, {@code fact-delete}, {@code map-put},
+ * {@code map-delete}, {@code set-add}, {@code set-remove}, {@code counter-add}, {@code register-set} or
+ * {@code register-clear}. {@code Collection}, {@code Key}, {@code Value}, {@code Amount}, {@code TimeToLive} in
+ * nanoseconds, as far as it needs them</td> <td>{@code Changed}, false if what was to be removed was not there;
+ * {@code Number}, the value of a counter after that</td></tr>
+ * <tr><td>{@code state-watch}</td> <td>{@code Type}, {@code Collection}; empty for all</td> <td>nothing; then for each
+ * change a header and {@code Type}, {@code Collection}, {@code Key}, {@code Before} and {@code After} as far as there
+ * was or is something, {@code Number} of a counter instead, {@code Written} in milliseconds since 1970, {@code Own}.
+ * {@code Gap} alone: that many were lost here. {@code stop} ends it</td></tr>
  * </table>
  *
- * <p>A request has at most 1 MiB and 64 KiB: above, the connection ends with the reason, counted as {@code rpc_malformed}. A client has at most
- * 16 streams and watches. 512 changes, and 4 MiB, wait for it; further ones are dropped, told as {@code Gap} and counted as {@code
- * rpc_events_dropped}.
+ * <p>A request has at most 1 MiB plus 64 KiB. Above that, the connection ends with the reason, counted as
+ * {@code rpc_malformed}. A client has at most 16 streams and watches. 512 changes, and 4 MiB, wait for it; further ones
+ * are dropped, told as {@code Gap} and counted as {@code rpc_events_dropped}.
  */
 final class RpcState {
     /** Most lists under way at a time, all clients together: each holds what it lists in memory until the client has read it. */
@@ -67,7 +65,7 @@ final class RpcState {
     static final int PART_ITEMS = 1000;
     /** A part of a list ends with the item that reaches this. */
     static final int PART_BYTES = 1 << 18;
-    /** What a change takes beside its texts and values, about, in bytes. */
+    /** The approximate bytes of a change, beside its texts and values. */
     private static final int CHANGE_BYTES = 256;
 
     private final StateService states;
@@ -123,7 +121,7 @@ final class RpcState {
         });
     }
 
-    /** Where the request points to; a fact without a member is one of this agent's own. */
+    /** Returns the place that the request names. A fact without a member is one of this agent's own. */
     private Place place(StateType type, String member, StateRequest request) throws StateRequest.InvalidException {
         return switch (type) {
             case FACT -> {
@@ -136,8 +134,8 @@ final class RpcState {
     }
 
     /**
-     * Lists the collections, those of a type, or what is in one: one or more parts with {@code Items} and, but for the last,
-     * {@code More}. All of it is of one moment.
+     * Lists the collections, those of a type, or what is in one: one or more parts with {@code Items} and, but for the
+     * last, {@code More}. All parts come from one snapshot.
      */
     void list(StateRequest request, Parts parts) throws RpcException, IOException {
         if (!lists.tryAcquire()) {
@@ -198,8 +196,8 @@ final class RpcState {
     }
 
     /**
-     * Has the queue carry the changes that the request wants. What the queue drops, and what was lost before, the client hears as a number of
-     * changes in their place, see {@link #gap}.
+     * Feeds the changes that the request wants into the queue. The client gets a {@link #gap} in place of changes that
+     * were dropped or lost.
      */
     Cluster.Subscription watch(StateRequest request, SendQueue queue) throws RpcException {
         return refusing(() -> {
@@ -228,7 +226,7 @@ final class RpcState {
         return new RpcBackup(refusing(() -> state().backup()), replies);
     }
 
-    /** What stands in the place of so many changes that were lost. */
+    /** Returns the item that stands for that many lost changes. */
     static SendQueue.Item gap(long changes) {
         return SendQueue.Item.of(map("Gap", changes));
     }
@@ -241,7 +239,7 @@ final class RpcState {
                 "Own", change.own(),
                 "Written", change.written().toEpochMilli());
         if (change.type() == StateType.COUNTER) {
-            // What one member has counted says little: the sum does.
+            // Send the counter's sum, because one member's share says little.
             body.put("Number", state.counter(change.collection()).value());
         } else {
             body.put("Before", arrayOrNull(change.before()));
@@ -267,12 +265,12 @@ final class RpcState {
         return states.state();
     }
 
-    /** What a request is worked on with. */
+    /** The work for one request. */
     private interface Work<T> {
         T done() throws RpcException, StateRequest.InvalidException;
     }
 
-    /** Does the work; a request that breaks a rule is counted, and the client hears which. */
+    /** Does the work. A request that breaks a rule is counted, and the client is told which. */
     private <T> T refusing(Work<T> work) throws RpcException {
         try {
             return work.done();

@@ -93,7 +93,8 @@ final class RpcSubscriptions implements AutoCloseable {
     /**
      * Replies, and then sends the client a topic's messages.
      *
-     * @throws RpcException if the client follows a topic already. A stalled one holds a callback thread for each
+     * @throws RpcException if the client follows a topic already. A stalled client would hold a callback thread for
+     *     each topic
      */
     void followTopic(long seq, RpcMap body) throws RpcException, IOException {
         refuseOneMore(seq);
@@ -168,7 +169,7 @@ final class RpcSubscriptions implements AutoCloseable {
         query.ask(context.cluster(), request, () -> queries.remove(seq, query));
     }
 
-    /** The query that this client was told of under that number, if it can still be answered; else null. */
+    /** Returns the query that this client was told of under that number, if it can still be answered; else null. */
     @Nullable IncomingQuery pending(long id) {
         return pending.find(id);
     }

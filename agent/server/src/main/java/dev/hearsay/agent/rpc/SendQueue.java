@@ -9,16 +9,16 @@ import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries one {@code stream}, {@code monitor}, {@code query} or {@code state-watch} to a client, on a thread of its own, from a
- * queue of {@value #MOST_ITEMS} items and {@value #MOST_BYTES} bytes. While the client does not read, the queue fills and then items
- * are dropped and counted: a slow client loses events, it never costs memory or time (Serf's rule). Only the last item of a query
- * is never dropped. A client that wants to know hears in the place of what was dropped how much it was.
+ * Carries one {@code stream}, {@code monitor}, {@code query} or {@code state-watch} to a client, on a thread of its
+ * own, from a queue of {@value #MAX_ITEMS} items and {@value #MAX_BYTES} bytes. While the client does not read, the
+ * queue fills and then items are dropped and counted: a slow client loses events, it never costs memory or time (Serf's
+ * rule). Only the last item of a query is never dropped. A queue may send the number of dropped items in their place.
  */
 final class SendQueue implements Runnable {
     /** How many items wait for a slow client. */
-    static final int MOST_ITEMS = 512;
-    /** And how many bytes, about, of items that say how long they are. One item may exceed it. */
-    static final long MOST_BYTES = 4 << 20;
+    static final int MAX_ITEMS = 512;
+    /** The approximate limit in bytes, for items that state their size. One item may exceed it. */
+    static final long MAX_BYTES = 4 << 20;
 
     private final Deque<Item> queue = new ArrayDeque<>();
     private final Sink sink;
@@ -28,7 +28,7 @@ final class SendQueue implements Runnable {
     private volatile boolean stopped;
     private boolean ending;
     private long bytes;
-    /** Dropped since the client was told of it. */
+    /** Items dropped since the client was last told of a gap. */
     private long untold;
 
     /**
@@ -55,10 +55,10 @@ final class SendQueue implements Runnable {
     }
 
     /**
-     * A queue that does not run yet.
+     * Creates a queue that is not started yet.
      *
      * @param dropped counts the items that were lost
-     * @param gap what to send in the place of so many dropped items; null for nothing
+     * @param gap makes the item that stands for a number of dropped ones; null for nothing
      */
     SendQueue(String name, Sink sink, AtomicLong dropped, @Nullable LongFunction<Item> gap) {
         this.sink = sink;
@@ -78,8 +78,8 @@ final class SendQueue implements Runnable {
         if (stopped || ending) {
             return false;
         }
-        boolean tooLong = !queue.isEmpty() && bytes + item.bytes > MOST_BYTES;
-        if (queue.size() >= MOST_ITEMS || tooLong) {
+        boolean tooLong = !queue.isEmpty() && bytes + item.bytes > MAX_BYTES;
+        if (queue.size() >= MAX_ITEMS || tooLong) {
             drop(1);
             return false;
         }
@@ -91,7 +91,7 @@ final class SendQueue implements Runnable {
         return true;
     }
 
-    /** Says that so many items were lost before they could be offered. */
+    /** Records items that were lost before they could be offered. */
     synchronized void drop(long items) {
         dropped.addAndGet(items);
         untold += items;
@@ -112,7 +112,7 @@ final class SendQueue implements Runnable {
         notifyAll();
     }
 
-    /** What tells of items that were dropped; null if there is nothing to tell. */
+    /** Returns the item that reports dropped items; null if there is nothing to report. */
     private @Nullable Item takeGap() {
         if (gap == null || untold == 0) {
             return null;

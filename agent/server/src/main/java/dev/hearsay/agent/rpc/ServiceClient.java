@@ -19,7 +19,7 @@ public final class ServiceClient {
         this.agent = agent;
     }
 
-    /** The instances of a service, or of all if the name is empty. Critical ones are included. */
+    /** Returns the instances of a service, or of all if the name is empty. Critical ones are included. */
     public List<RpcMap> instances(String name) throws IOException, RpcException {
         return agent.call(RpcCommand.SERVICES_LIST, map("Name", name)).maps("Instances");
     }

@@ -27,7 +27,7 @@ public final class StateClient {
     }
 
     /**
-     * What there is of one thing.
+     * The result of a read.
      *
      * @param found whether it is there
      * @param values its values: several only of a register; none of a set or a counter
@@ -36,30 +36,30 @@ public final class StateClient {
     public record Found(boolean found, List<byte[]> values, long number) {}
 
     /**
-     * What a write came to.
+     * The result of a write.
      *
-     * @param changed whether what was taken out was there; of other writes always
-     * @param number of a counter, after that
+     * @param changed for a removal, whether there was something to remove; otherwise always true
+     * @param number a counter's value after the write
      */
     public record Written(boolean changed, long number) {}
 
-    /** A fact of a member; an empty name for the agent's own. */
+    /** Reads a fact of a member; an empty name for the agent's own. */
     public Found fact(String member, String key) throws IOException, RpcException {
         return get(map("Type", StateType.FACT.text(), "Collection", member, "Key", key));
     }
 
-    /** A key of a map. */
+    /** Reads a key of a map. */
     public Found mapValue(String name, String key) throws IOException, RpcException {
         return get(map("Type", StateType.MAP.text(), "Collection", name, "Key", key));
     }
 
-    /** Whether an element is in a set. */
+    /** Returns whether an element is in a set. */
     public boolean contains(String name, byte[] element) throws IOException, RpcException {
         return get(map("Type", StateType.SET.text(), "Collection", name, "Key", element))
                 .found();
     }
 
-    /** The value of a counter, or the values of a register. */
+    /** Returns the value of a counter, or the values of a register. */
     public Found get(StateType type, String name) throws IOException, RpcException {
         return get(map("Type", type.text(), "Collection", name));
     }
@@ -82,12 +82,12 @@ public final class StateClient {
         }
     }
 
-    /** Has this agent's member say something. */
+    /** Sets a fact of the agent's member. */
     public Written say(String key, byte[] value) throws IOException, RpcException {
         return write("fact-put", map("Key", key, "Value", value));
     }
 
-    /** Has this agent's member say it no more. */
+    /** Deletes a fact of the agent's member. */
     public Written unsay(String key) throws IOException, RpcException {
         return write("fact-delete", map("Key", key));
     }
@@ -129,9 +129,10 @@ public final class StateClient {
     }
 
     /**
-     * Asks for all changes from now on; read them with {@link RpcClient#next}. A map with {@code Gap} stands in the place of so many
-     * that were lost; the others have {@code Type}, {@code Collection}, {@code Key}, {@code Written} (milliseconds since 1970), {@code
-     * Own}, and {@code Before} and {@code After} as far as something was or is there, or {@code Number}, the value of a counter.
+     * Asks for all changes from now on; read them with {@link RpcClient#next}. A map with {@code Gap} stands for that
+     * many lost changes; the others have {@code Type}, {@code Collection}, {@code Key}, {@code Written} (milliseconds
+     * since 1970), {@code Own}, and {@code Before} and {@code After} as far as something was or is there, or
+     * {@code Number}, the value of a counter.
      *
      * @param type null for all
      * @param collection empty for all

@@ -10,8 +10,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request about shared state. Unlike Serf's, its fields must be what they should be: what is of another type is an error that
- * names field and rule, not a zero. Fields that are missing or nil have the value the methods say; unknown ones are ignored.
+ * A request about shared state. Unlike in Serf, fields are checked: a value of the wrong type is an error that names
+ * field and rule, not a zero. Missing or nil fields have the defaults that the methods state, and unknown ones are
+ * ignored.
  */
 final class StateRequest {
     private static final String TYPES =
@@ -41,7 +42,7 @@ final class StateRequest {
             return type;
         }
 
-        /** Whether it takes something out. */
+        /** Returns whether it takes something out. */
         boolean removes() {
             return this == FACT_DELETE || this == MAP_DELETE || this == SET_REMOVE || this == REGISTER_CLEAR;
         }
@@ -55,7 +56,7 @@ final class StateRequest {
         this.body = body;
     }
 
-    /** The field {@code Operation}, which must be there. */
+    /** Reads the field {@code Operation}, which must be there. */
     Operation operation() throws InvalidException {
         String text = neededText("Operation");
         for (Operation operation : Operation.values()) {
@@ -67,7 +68,7 @@ final class StateRequest {
         throw new InvalidException("Operation", "'" + shown(text) + "' is none of " + all);
     }
 
-    /** The field {@code Type}; null if it is missing. */
+    /** Reads the field {@code Type}; null if it is missing. */
     @Nullable StateType type() throws InvalidException {
         String text = text("Type");
         for (StateType type : StateType.values()) {
@@ -81,7 +82,7 @@ final class StateRequest {
         return null;
     }
 
-    /** The field {@code Type}, which must be there. */
+    /** Reads the field {@code Type}, which must be there. */
     StateType neededType() throws InvalidException {
         StateType type = type();
         if (type == null) {
@@ -90,7 +91,7 @@ final class StateRequest {
         return type;
     }
 
-    /** A text that must be there. */
+    /** Reads a text that must be there. */
     String neededText(String name) throws InvalidException {
         String text = text(name);
         if (text.isEmpty()) {
@@ -99,7 +100,7 @@ final class StateRequest {
         return text;
     }
 
-    /** A text; empty if it is missing. */
+    /** Reads a text; empty if it is missing. */
     String text(String name) throws InvalidException {
         Bytes bytes = Bytes.of(bytes(name));
         String text = bytes.text();
@@ -109,7 +110,7 @@ final class StateRequest {
         return text;
     }
 
-    /** The field {@code Key} of a fact, which must be there. */
+    /** Reads the field {@code Key} of a fact, which must be there. */
     Bytes neededKey() throws InvalidException {
         Bytes key = Bytes.of(bytes("Key"));
         if (key.length() == 0) {
@@ -118,7 +119,7 @@ final class StateRequest {
         return key;
     }
 
-    /** Bytes; none if they are missing. */
+    /** Reads bytes; none if they are missing. */
     byte[] bytes(String name) throws InvalidException {
         Object value = body.raw(name);
         if (value != null && !(value instanceof byte[])) {
@@ -127,7 +128,7 @@ final class StateRequest {
         return body.bytes(name);
     }
 
-    /** A whole number; 0 if it is missing. */
+    /** Reads a whole number; 0 if it is missing. */
     long number(String name) throws InvalidException {
         Object value = body.raw(name);
         if (value != null && !(value instanceof Long)) {
@@ -136,7 +137,10 @@ final class StateRequest {
         return body.number(name);
     }
 
-    /** The field {@code TimeToLive}, in nanoseconds; zero, for ever, if it is missing. Less than a millisecond counts as one. */
+    /**
+     * Reads the field {@code TimeToLive}, in nanoseconds; zero, for no expiry, if it is missing. Less than a
+     * millisecond counts as one.
+     */
     Duration timeToLive() throws InvalidException {
         long nanos = number("TimeToLive");
         if (nanos < 0) {
@@ -145,7 +149,7 @@ final class StateRequest {
         return nanos == 0 ? Duration.ZERO : Duration.ofMillis(Math.max(1, nanos / 1_000_000));
     }
 
-    /** How a text is repeated in an error: a long one not whole. */
+    /** Shortens a text for an error message. */
     private static String shown(String text) {
         return text.length() > 64 ? text.substring(0, 64) + "..." : text;
     }

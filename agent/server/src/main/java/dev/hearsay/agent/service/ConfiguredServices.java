@@ -14,16 +14,16 @@ import java.util.Map;
  * @param memberChecks the checks of the member as a whole
  */
 public record ConfiguredServices(Map<String, Registration> services, List<Check> memberChecks) {
-    /** Nothing. */
+    /** No services and no checks. */
     public static final ConfiguredServices NONE = new ConfiguredServices(Map.of(), List.of());
 
-    /** The checks of a service, or of the whole member. */
+    /** Returns the checks of a service, or of the whole member. */
     List<Check> checks(String serviceId) {
         Registration registration = services.get(serviceId);
         return registration != null ? registration.checks() : serviceId.isEmpty() ? memberChecks : List.of();
     }
 
-    /** The id of each check's service, by the id of the check. */
+    /** Returns the id of each check's service, by the id of the check. */
     Map<String, String> checkOwners() {
         Map<String, String> owners = new LinkedHashMap<>();
         memberChecks.forEach(check -> owners.put(check.id(), Services.WHOLE_MEMBER));

@@ -13,12 +13,14 @@ public final class DefinitionException extends IllegalArgumentException {
         this.rule = rule;
     }
 
-    /** The path of the field as it was written, such as {@code checks[0].http}. Empty for the whole definition. */
+    /**
+     * Returns the path of the field as it was written, such as {@code checks[0].http}. Empty for the whole definition.
+     */
     public String field() {
         return field;
     }
 
-    /** The message without the field. */
+    /** Returns the message without the field. */
     public String rule() {
         return rule;
     }

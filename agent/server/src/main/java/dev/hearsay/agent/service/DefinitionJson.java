@@ -13,7 +13,7 @@ import java.time.Duration;
 public final class DefinitionJson {
     private DefinitionJson() {}
 
-    /** A service with its checks. */
+    /** Converts a service with its checks. */
     public static ObjectNode of(Registration registration) {
         Service service = registration.service();
         ObjectNode json = JsonNodeFactory.instance
@@ -31,7 +31,7 @@ public final class DefinitionJson {
         return json;
     }
 
-    /** A check that stands by itself. */
+    /** Converts a check that is defined apart from a service. */
     public static ObjectNode of(CheckDefinition definition) {
         return of(definition.check()).put("service_id", definition.serviceId());
     }
@@ -85,7 +85,7 @@ public final class DefinitionJson {
         }
     }
 
-    /** Without rounding. */
+    /** Formats a duration without rounding. */
     private static String text(Duration time) {
         return time.toNanosPart() == 0 ? time.toSeconds() + "s" : time.toNanos() + "ns";
     }

@@ -96,12 +96,12 @@ final class Fields {
         return strict;
     }
 
-    /** Whether no field says anything. Clients send such objects in place of none. */
+    /** Returns whether no field says anything. Clients send such objects in place of none. */
     boolean isBlank() {
         return spellings.keySet().stream().noneMatch(this::isSet);
     }
 
-    /** Whether the field has a value other than the zero value. */
+    /** Returns whether the field has a value other than the zero value. */
     boolean isSet(String name) {
         return isSet(value(name));
     }
@@ -116,7 +116,7 @@ final class Fields {
         return value.isTextual() ? !value.asText().isEmpty() : !value.isEmpty() || value.asDouble() != 0;
     }
 
-    /** Of two names for one field, the one in use. */
+    /** Returns whichever of a field's two names is in use. */
     String either(String name, String alias) {
         if (strict && isSet(name) && isSet(alias)) {
             throw mistake(alias, "it is the same field as '" + name + "': remove one");

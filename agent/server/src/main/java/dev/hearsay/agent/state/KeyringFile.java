@@ -17,14 +17,14 @@ public final class KeyringFile implements KeyringStore {
     private final Path file;
     private final ReplacedFile replaced;
 
-    /** A file that need not exist yet. Two agents must not have the same one; whoever finds what another has written says so in the log. */
+    /** The file need not exist yet. Two agents must not share it. An agent that finds another's content logs that. */
     public KeyringFile(Path file) {
         this.file = file;
         this.replaced = new ReplacedFile(file);
     }
 
     /**
-     * Its keys.
+     * Reads its keys.
      *
      * @throws IOException if it is not there, cannot be read or holds no keyring; one line, without the file's name
      */

@@ -45,7 +45,7 @@ final class SmallJsonFile {
         }
     }
 
-    /** Where a parser is, as "line 3 column 7". */
+    /** Describes a parser's position, such as "line 3 column 7". */
     static String place(JsonLocation at) {
         return "line " + at.getLineNr() + " column " + at.getColumnNr();
     }

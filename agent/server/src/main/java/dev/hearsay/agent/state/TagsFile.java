@@ -18,14 +18,14 @@ public final class TagsFile {
     private final Path file;
     private final ReplacedFile replaced;
 
-    /** A file that need not exist yet. Two agents must not have the same one; whoever finds what another has written says so in the log. */
+    /** The file need not exist yet. Two agents must not share it. An agent that finds another's content logs that. */
     public TagsFile(Path file) {
         this.file = file;
         this.replaced = new ReplacedFile(file);
     }
 
     /**
-     * Its tags; none if it does not exist.
+     * Reads its tags; none if it does not exist.
      *
      * @throws IOException if it cannot be read or holds something else; one line, without the file's name
      */

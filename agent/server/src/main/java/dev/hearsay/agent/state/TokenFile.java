@@ -13,23 +13,23 @@ import java.nio.file.Path;
  */
 public final class TokenFile {
     /** Shortest token: 16 random letters and digits cannot be guessed over a network. */
-    public static final int LEAST = 16;
+    public static final int MIN_LENGTH = 16;
     /** Longest token. */
-    public static final int MOST = 1024;
+    public static final int MAX_LENGTH = 1024;
 
     /** Most bytes that are read: the longest token in UTF-16, and blanks. */
-    private static final int MOST_BYTES = 2 * MOST + 64;
+    private static final int MAX_BYTES = 2 * MAX_LENGTH + 64;
 
     private TokenFile() {}
 
     /**
-     * The token in the file. No error repeats it.
+     * Returns the token in the file. No error repeats it.
      *
      * @throws IOException if there is none; one line, without the file's name
      */
     public static String read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
-            return checked(UnicodeText.decode(in.readNBytes(MOST_BYTES)).strip());
+            return checked(UnicodeText.decode(in.readNBytes(MAX_BYTES)).strip());
         } catch (NoSuchFileException e) {
             throw new IOException("there is no such file", e);
         } catch (CharacterCodingException e) {
@@ -40,13 +40,13 @@ public final class TokenFile {
     }
 
     /**
-     * The token, if it can be one: what the header of RFC 6750 may hold, and long enough.
+     * Returns the token, after checking that it is long enough and that the header of RFC 6750 can hold it.
      *
      * @throws IllegalArgumentException with the rule it breaks
      */
     public static String checked(String token) {
-        if (token.length() < LEAST || token.length() > MOST || !token.matches("[A-Za-z0-9._~+/-]+=*")) {
-            throw new IllegalArgumentException("a token has " + LEAST + " to " + MOST
+        if (token.length() < MIN_LENGTH || token.length() > MAX_LENGTH || !token.matches("[A-Za-z0-9._~+/-]+=*")) {
+            throw new IllegalArgumentException("a token has " + MIN_LENGTH + " to " + MAX_LENGTH
                     + " characters, letters, digits and - . _ ~ + /, and perhaps = at its end");
         }
         return token;

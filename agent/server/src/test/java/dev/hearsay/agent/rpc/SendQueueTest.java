@@ -24,15 +24,15 @@ class SendQueueTest {
     @Test
     void whatIsDroppedIsToldInItsPlaceAndOnce() {
         SendQueue queue = telling();
-        for (int i = 0; i < SendQueue.MOST_ITEMS + 3; i++) {
-            assertEquals(i < SendQueue.MOST_ITEMS, queue.offer(item(i, 0)));
+        for (int i = 0; i < SendQueue.MAX_ITEMS + 3; i++) {
+            assertEquals(i < SendQueue.MAX_ITEMS, queue.offer(item(i, 0)));
         }
         queue.start();
-        Await.until("all to be sent", BOUND, () -> sent.size() == SendQueue.MOST_ITEMS + 1);
-        assertEquals("gap 3", sent.get(SendQueue.MOST_ITEMS));
+        Await.until("all to be sent", BOUND, () -> sent.size() == SendQueue.MAX_ITEMS + 1);
+        assertEquals("gap 3", sent.get(SendQueue.MAX_ITEMS));
         assertTrue(queue.offer(item(1, 0)));
-        Await.until("one more", BOUND, () -> sent.size() == SendQueue.MOST_ITEMS + 2);
-        assertEquals("1", sent.get(SendQueue.MOST_ITEMS + 1));
+        Await.until("one more", BOUND, () -> sent.size() == SendQueue.MAX_ITEMS + 2);
+        assertEquals("1", sent.get(SendQueue.MAX_ITEMS + 1));
         assertEquals(3, dropped.get());
         queue.stop();
     }
@@ -40,11 +40,11 @@ class SendQueueTest {
     @Test
     void itemsThatAreLongFillTheQueueByTheirBytesButOneAlwaysFits() {
         SendQueue queue = telling();
-        assertTrue(queue.offer(item(1, 3 * SendQueue.MOST_BYTES)), "the only one");
+        assertTrue(queue.offer(item(1, 3 * SendQueue.MAX_BYTES)), "the only one");
         assertFalse(queue.offer(item(2, 1)));
         queue.start();
         Await.until("the first", BOUND, () -> sent.equals(List.of("1", "gap 1")));
-        assertTrue(queue.offer(item(3, SendQueue.MOST_BYTES)));
+        assertTrue(queue.offer(item(3, SendQueue.MAX_BYTES)));
         Await.until("the last", BOUND, () -> sent.equals(List.of("1", "gap 1", "3")));
         queue.stop();
     }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How the agent was over about a second.
+ * The agent's metrics over about a second.
  *
  * @param at when it ended
  */
@@ -32,7 +32,7 @@ public record FigureSample(
     /** Members by status. */
     record MemberFigures(int alive, int suspect, int leaving, int left, int failed) {}
 
-    /** How the agent is. */
+    /** The agent's own health. */
     record LocalFigures(
             @Field("Lifeguard's local health score: 0 is well, 7 is worst")
             long healthScore,
@@ -52,7 +52,7 @@ public record FigureSample(
             @Field("Members under suspicion") long suspicions,
             @Field("Guard streams") long guards) {}
 
-    /** What waits. */
+    /** The lengths of the queues. */
     record QueueFigures(
             @Field("Updates still being spread, among them the next three")
             long updates,
@@ -63,7 +63,7 @@ public record FigureSample(
             @Field("User events") long events,
             @Field("Queries") long queries,
 
-            @Field("Entries of shared state still being told of")
+            @Field("Entries of shared state still being spread")
             long stateTelling,
 
             @Field("Bytes of shared state that wait to be pushed")

@@ -31,7 +31,7 @@ public final class FigureSampler implements Cluster.Listener {
     private @Nullable Reading before;
 
     /**
-     * A sampler without samples.
+     * Creates an empty sampler.
      *
      * @param listener is told of each sample on the node's loop, and must not block
      */
@@ -40,7 +40,7 @@ public final class FigureSampler implements Cluster.Listener {
         this.listener = listener;
     }
 
-    /** The newest samples, the oldest of them first. */
+    /** Returns the newest samples, the oldest of them first. */
     public List<FigureSample> newest(int most) {
         List<RawSample> all;
         synchronized (this) {
@@ -52,7 +52,7 @@ public final class FigureSampler implements Cluster.Listener {
                 .toList();
     }
 
-    /** Upper bounds of the propagation's buckets, in seconds; none without shared state. */
+    /** Returns the upper bounds of the propagation's buckets, in seconds; none without shared state. */
     public List<Double> boundsSeconds() {
         try {
             return cluster.state().propagation().boundsMillis().stream()

@@ -19,15 +19,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this agent heard of each member since it started, in memory only: the last {@value #MOST_PER_MEMBER} events of one, and
- * {@value #MOST} in all. The oldest goes first, so a member that comes and goes pushes out its own past before that of others.
- * Thread-safe.
+ * What this agent has heard of each member since it started, in memory only. It keeps the last {@value #MAX_PER_MEMBER}
+ * events of a member, and {@value #MAX_EVENTS} in all. The oldest goes first, so a flapping member pushes out its own
+ * past before that of others. Thread-safe.
  */
 public final class MemberHistory implements Cluster.Listener {
     /** How many events are kept of one member. */
-    static final int MOST_PER_MEMBER = 64;
+    static final int MAX_PER_MEMBER = 64;
     /** How many are kept in all. */
-    static final int MOST = 16_384;
+    static final int MAX_EVENTS = 16_384;
 
     private final Map<String, Past> members = new HashMap<>();
     /** All events, the oldest first. */
@@ -125,9 +125,9 @@ public final class MemberHistory implements Cluster.Listener {
             past.newest = entry;
             past.size++;
         }
-        if (past.size > MOST_PER_MEMBER) {
+        if (past.size > MAX_PER_MEMBER) {
             forgetOldest(past);
-        } else if (order.size() > MOST) {
+        } else if (order.size() > MAX_EVENTS) {
             forgetOldest(Objects.requireNonNull(members.get(order.iterator().next().name)));
         }
     }
@@ -144,7 +144,7 @@ public final class MemberHistory implements Cluster.Listener {
         }
     }
 
-    /** What is remembered of the member; nothing, if nothing is. */
+    /** Returns the member's history, which may be empty. */
     public synchronized HistoryBody of(String name) {
         Past past = members.get(name);
         if (past == null) {

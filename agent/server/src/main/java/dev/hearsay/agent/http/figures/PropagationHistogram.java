@@ -9,7 +9,7 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.util.ArrayList;
 import java.util.List;
 
-/** How long writes of others took to come here, as a histogram that the node itself counts: read at each scrape. */
+/** The delays of other members' writes, as a histogram. The node counts them, and each scrape reads them. */
 final class PropagationHistogram implements Collector {
     static final String NAME = "hearsay_state_propagation_seconds";
     private static final double MILLIS = 1000;
@@ -28,7 +28,7 @@ final class PropagationHistogram implements Collector {
         bounds.add(Double.POSITIVE_INFINITY);
         return HistogramSnapshot.builder()
                 .name(NAME)
-                .help("How long writes of others to the shared state took until they could be read here")
+                .help("Time until other members' writes to shared state were readable here")
                 .dataPoint(HistogramSnapshot.HistogramDataPointSnapshot.builder()
                         .classicHistogramBuckets(ClassicHistogramBuckets.of(bounds, delays.counts()))
                         .sum(delays.sumMillis() / MILLIS)

@@ -1,6 +1,6 @@
 /**
- * What the agent and its node counted, for programs that watch them: {@link dev.hearsay.agent.http.figures.PrometheusMetrics} as it is,
- * {@link dev.hearsay.agent.http.figures.FigureSampler} as it was, second by second.
+ * The metrics of the agent and its node. {@link dev.hearsay.agent.http.figures.PrometheusMetrics} has their current
+ * values, and {@link dev.hearsay.agent.http.figures.FigureSampler} their history, second by second.
  */
 @NullMarked
 package dev.hearsay.agent.http.figures;

@@ -12,6 +12,6 @@ public @interface Field {
     /** One line. */
     String value();
 
-    /** Whether it may be absent; null then, or zero or false. */
+    /** Whether it may be absent, in which case it is null, zero or false. */
     boolean optional() default false;
 }

@@ -28,13 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records to JSON and back. Names are written with underscores. Reading is strict: nothing unknown, nothing twice, no number
- * for a text; what is wrong is a {@link Problem} that says where.
+ * Records to JSON and back. Names are written with underscores. Reading is strict: it refuses unknown fields,
+ * duplicates, and a number in place of a text, with a {@link Problem} that says where.
  */
 public final class Json {
     private static final PropertyNamingStrategies.SnakeCaseStrategy NAMES =
             new PropertyNamingStrategies.SnakeCaseStrategy();
-    /** Where Jackson repeats a place, in words that say nothing to a client. */
+    /** Matches the part of Jackson's messages that repeats the position, in words that mean nothing to a client. */
     private static final Pattern SOURCE = Pattern.compile("(?s) \\(start marker at .*| at \\[Source.*");
 
     private static final JsonMapper MAPPER = mapper();
@@ -67,7 +67,7 @@ public final class Json {
         config.setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail);
     }
 
-    /** A record's component as JSON names it. */
+    /** Returns a record's component as JSON names it. */
     public static String name(String component) {
         return NAMES.translate(component);
     }
@@ -147,7 +147,7 @@ public final class Json {
                 field.isEmpty() ? null : field);
     }
 
-    /** What must be there is, and no list or map holds a null. */
+    /** Checks that all required fields are present, and that no list or map holds a null. */
     private static void requireAll(Record value) throws Problem {
         for (RecordComponent component : value.getClass().getRecordComponents()) {
             String name = name(component.getName());

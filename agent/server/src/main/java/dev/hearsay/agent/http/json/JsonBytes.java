@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class JsonBytes {
     private JsonBytes() {}
 
-    /** The bytes as text; null if they are not UTF-8. */
+    /** Returns the bytes as text; null if they are not UTF-8. */
     public static @Nullable String text(Bytes bytes) {
         String text = bytes.text();
         return Bytes.of(text).equals(bytes) ? text : null;
@@ -19,7 +19,7 @@ public final class JsonBytes {
         return Base64.getEncoder().encodeToString(bytes.toArray());
     }
 
-    /** What a request says in that field, as text, or in the one of that name and {@code _base64}; empty if in none. */
+    /** Returns the bytes of a field, given as text or as its twin with {@code _base64}; empty if both are absent. */
     public static byte[] read(String field, @Nullable String text, @Nullable String base64) throws Problem {
         String other = field + "_base64";
         if (text != null && base64 != null) {

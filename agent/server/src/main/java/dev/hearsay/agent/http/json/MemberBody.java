@@ -10,14 +10,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member as JSON shows it; see {@link ClusterMember}.
  *
- * @param status one of the five words of {@link ClusterMember.Status}: unlike Serf's tools, a suspect is called one
+ * @param status one of the five words of {@link ClusterMember.Status}: unlike Serf's tools, it shows a suspect as such
  */
 public record MemberBody(
         @Field("Unique in the cluster") String name,
         @Field("IP address") String address,
         @Field("UDP and TCP") int port,
         @Field("alive, suspect, leaving, left or failed") String status,
-        @Field("What it says of itself") Map<String, String> tags,
+        @Field("Its tags") Map<String, String> tags,
 
         @Field("Rises when it refutes a suspicion or changes its tags")
         long incarnation,
@@ -25,7 +25,7 @@ public record MemberBody(
         @Field("What it speaks and understands") VersionsBody versions,
         @Field("What it can do beyond Serf's protocol") List<String> capabilities,
 
-        @Field(value = "True if it answers, but is held as failed until it holds still; else absent", optional = true)
+        @Field(value = "True if it answers, but is treated as failed until it is stable; else absent", optional = true)
         @Nullable Boolean damped,
 
         @Field(value = "True if it has stopped and said that it will be back soon; else absent", optional = true)

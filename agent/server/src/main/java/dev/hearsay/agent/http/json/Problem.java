@@ -28,18 +28,18 @@ public final class Problem extends Exception {
         this.field = field;
     }
 
-    /** 400 about a field or a parameter. */
+    /** Returns a 400 for a field or a parameter. */
     public static Problem invalid(String field, String rule) {
         return new Problem(400, "invalid_field", field + ": " + rule, field);
     }
 
-    /** The same, with when to come back, in seconds. */
+    /** Sets after how many seconds the client should retry. */
     public Problem retryAfter(int seconds) {
         retryAfterSeconds = seconds;
         return this;
     }
 
-    /** When to come back, in seconds; 0 if that is not known. */
+    /** Returns after how many seconds the client should retry; 0 if that is unknown. */
     public int retryAfterSeconds() {
         return retryAfterSeconds;
     }
@@ -52,7 +52,7 @@ public final class Problem extends Exception {
         return code;
     }
 
-    /** As the client sees it. */
+    /** Returns the body that the client gets. */
     public ErrorBody body() {
         return new ErrorBody(new ErrorBody.Details(status, code, String.valueOf(getMessage()), field));
     }

@@ -14,13 +14,13 @@ public final class Schemas {
     private final Map<String, Class<?>> named = new TreeMap<>();
     private final Map<String, Object> components = new TreeMap<>();
 
-    /** The schemas so far, by name. */
+    /** Returns the schemas so far, by name. */
     public Map<String, Object> components() {
         return components;
     }
 
     /**
-     * The schema of a type.
+     * Returns the schema of a type.
      *
      * @throws IllegalArgumentException for a type that has none, or two records of one name
      */
@@ -78,7 +78,7 @@ public final class Schemas {
         return object("type", "object", "properties", properties, "required", required, "additionalProperties", false);
     }
 
-    /** A JSON object of names and values in turn, in that order. */
+    /** Builds an ordered JSON object from alternating names and values. */
     public static Map<String, Object> object(Object... namesAndValues) {
         Map<String, Object> object = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {

@@ -26,12 +26,12 @@ import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This agent: what it is, how it fares, its tags, whom it joins, and its end. */
+/** The routes about this agent: its description, health and tags, joining and leaving. */
 final class AgentRoutes {
     /** Most addresses in one join. */
     static final int MAX_SEEDS = 256;
 
-    /** The figure that is there only while something is wrong between others and this agent. */
+    /** The metric that exists only while others have trouble reaching this agent. */
     private static final String ADVICE = "hearsay.reach_advice";
 
     private static final Logger LOG = LoggerFactory.getLogger("dev.hearsay.agent.commands");
@@ -59,7 +59,7 @@ final class AgentRoutes {
             @Field("Settings, without secrets") ConfigBody config,
             @Field("The figures of 'hearsay info', by name") Map<String, String> stats) {}
 
-    /** What the agent was told, as far as it is no secret; see docs/configuration.md. */
+    /** The agent's settings, without secrets; see docs/configuration.md. */
     record ConfigBody(
             String bind,
             String advertise,
@@ -73,7 +73,7 @@ final class AgentRoutes {
             int guards,
             List<String> eventHandlers) {}
 
-    /** How the agent is. */
+    /** The agent's health. */
     record Health(
             @Field("Whether the node's loop turns, as /livez says")
             boolean live,
@@ -127,7 +127,7 @@ final class AgentRoutes {
             @Field("Live members known afterwards") int members,
             @Field("Why it did not; else empty") String error) {}
 
-    /** Goodbye. */
+    /** The answer to a leave. */
     record LeftBody(
             @Field("Always true: the cluster knows, and the agent ends")
             boolean left) {}
@@ -182,7 +182,7 @@ final class AgentRoutes {
                         .toList());
     }
 
-    /** Without a port of its own, it is the one where the node listens. */
+    /** Returns the advertised address. If it names no port, that is the port on which the node listens. */
     private String advertise(HostPort told) {
         if (told.host().isEmpty()) {
             return "";

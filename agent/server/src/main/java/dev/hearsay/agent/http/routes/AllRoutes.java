@@ -5,13 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Everything an agent answers, in the order of the documents. A further part of the interface is one more class that makes its {@link
- * Route}s, and one more line here; the OpenAPI document, the checks of parameters and bodies, and the metrics follow.
+ * Lists all of an agent's routes, in the order of the documents. To add routes, write a class that makes its
+ * {@link Route}s, and add one line here. The OpenAPI document, the checks of parameters and bodies, and the metrics
+ * follow from that.
  */
 public final class AllRoutes {
     private AllRoutes() {}
 
-    /** All of them, for one node. */
+    /** Returns all routes for one node. */
     public static List<Route> of(HttpContext context) {
         List<Route> routes = new ArrayList<>();
         routes.addAll(new AgentRoutes(context).routes());

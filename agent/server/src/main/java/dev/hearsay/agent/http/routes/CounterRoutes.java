@@ -36,7 +36,7 @@ final class CounterRoutes {
 
     /** What to count. */
     record CountBody(
-            @Field("What to add; a negative number takes off")
+            @Field("What to add; a negative number subtracts")
             Long amount,
 
             @Field(
@@ -62,7 +62,7 @@ final class CounterRoutes {
         return List.of(
                 Route.of(GET, "/v1/state/counters/{name}", "What all have counted", this::count)
                         .answers(200, CounterBody.class),
-                Route.of(POST, "/v1/state/counters/{name}/add", "Adds to a counter, or takes off it", this::add)
+                Route.of(POST, "/v1/state/counters/{name}/add", "Adds to a counter, or subtracts from it", this::add)
                         .takes(CountBody.class)
                         .answers(200, CounterBody.class),
                 Route.of(GET, "/v1/state/registers/{name}", "The values of a register", this::get)

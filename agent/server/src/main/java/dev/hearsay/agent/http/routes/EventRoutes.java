@@ -20,13 +20,13 @@ final class EventRoutes {
         this.cluster = cluster;
     }
 
-    /** A user event to be. */
+    /** A user event to send. */
     record EventBody(
             @Field("What happened, as 'deploy'") String name,
 
-            @Field(value = "What there is to know about it, as text", optional = true) @Nullable String payload,
+            @Field(value = "The payload, as text", optional = true) @Nullable String payload,
 
-            @Field(value = "The same in Base64, for what is no text", optional = true) @Nullable String payloadBase64,
+            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable String payloadBase64,
 
             @Field(value = "Whether of several in quick succession only the last matters", optional = true)
             boolean coalesce) {}

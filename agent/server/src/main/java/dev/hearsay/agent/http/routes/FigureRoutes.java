@@ -11,7 +11,7 @@ import dev.hearsay.agent.http.server.Route;
 import java.io.IOException;
 import java.util.List;
 
-/** The agent's figures over the last minutes. */
+/** The route for the agent's metrics over the last minutes. */
 final class FigureRoutes {
     private final FigureSampler sampler;
 

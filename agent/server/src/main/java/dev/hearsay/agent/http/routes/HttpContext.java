@@ -18,8 +18,8 @@ import dev.hearsay.api.Cluster;
  * @param feed what {@code /v1/stream} tells of members, user events and queries
  * @param stateFeed what it tells of shared state
  * @param serviceFeed what it tells of services
- * @param figureFeed what it tells of the agent's figures
- * @param sampler the agent's figures over the last minutes
+ * @param figureFeed what it tells of the agent's metrics
+ * @param sampler the agent's metrics over the last minutes
  * @param history what the agent heard of each member
  * @param streams writes feeds to clients
  * @param metrics what Prometheus sees

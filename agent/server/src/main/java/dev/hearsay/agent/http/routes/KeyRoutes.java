@@ -19,8 +19,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Which encryption keys the members have: enough to see how far a rotation is. The keys themselves are not shown, only a
- * fingerprint: whoever has a key has the cluster, and a page that asks this agent something should not.
+ * Shows which encryption keys the members have, to follow a rotation. It shows only fingerprints, because a key gives
+ * full access to the cluster, which a web page should not get.
  */
 final class KeyRoutes {
     private final Cluster cluster;

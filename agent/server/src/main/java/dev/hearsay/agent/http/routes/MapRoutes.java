@@ -41,9 +41,9 @@ final class MapRoutes {
     List<Route> routes() {
         return List.of(
                 Route.of(GET, "/v1/state/maps/{map}", "The keys of a map with their values", this::all)
-                        .parameter("prefix", "only keys that begin so")
+                        .parameter("prefix", "only keys with this prefix")
                         .parameter("limit", "most keys, 1 to 1000; 100 by default")
-                        .parameter("cursor", "'next' of the answer before")
+                        .parameter("cursor", "'next' of the previous answer")
                         .answers(200, MapBody.class),
                 Route.of(GET, "/v1/state/maps/{map}/{key}", "The value of a key of a map", this::get)
                         .answers(200, EntryBody.class)

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Who is there, as this agent believes. */
+/** The routes about members, as this agent sees them. */
 final class MemberRoutes {
     private static final Logger LOG = LoggerFactory.getLogger("dev.hearsay.agent.commands");
     private static final Map<String, Comparator<ClusterMember>> ORDERS = Map.of(
@@ -54,7 +54,7 @@ final class MemberRoutes {
             @Field(value = "Whether to forget it at once", optional = true)
             boolean prune) {}
 
-    /** What came of it. */
+    /** The result of a force-leave. */
     record ForceLeftBody(
             @Field("Whether this agent knew the member; the intent is spread in any case")
             boolean known) {}
@@ -88,7 +88,7 @@ final class MemberRoutes {
                 Route.of(
                                 POST,
                                 "/v1/members/{name}/force-leave",
-                                "Has a failed member regarded as left",
+                                "Marks a failed member as left",
                                 this::forceLeave)
                         .mayTake(ForceLeaveBody.class)
                         .answers(200, ForceLeftBody.class),
@@ -150,7 +150,7 @@ final class MemberRoutes {
     }
 
     /**
-     * The member of that name.
+     * Returns the member of that name.
      *
      * @throws Problem 404
      */
@@ -197,7 +197,7 @@ final class MemberRoutes {
         try {
             return QueryFilters.pattern(expression);
         } catch (IllegalArgumentException e) {
-            throw Problem.invalid(field, "no expression of RE2: " + e.getMessage());
+            throw Problem.invalid(field, "not a valid RE2 expression: " + e.getMessage());
         }
     }
 

@@ -25,7 +25,7 @@ final class OpenApi {
 
     private OpenApi() {}
 
-    /** The route that shows the document. */
+    /** Returns the route that shows the document. */
     static Route route(List<Route> routes) {
         return Route.of(
                         GET,

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the agent is live and ready, as Kubernetes, load balancers and people ask. Who restarts an agent goes by the first, who
- * sends it work by the second. An agent alone is live, because a restart would not bring the others back, and it is ready after a bounded
- * wait. Answers name nobody, so they need no token. Thread-safe.
+ * The liveness and readiness probes, for Kubernetes, load balancers and people. Liveness decides whether an agent is
+ * restarted, and readiness whether it gets work. An agent that is alone is live, because a restart would not bring the
+ * others back, and it is ready after a bounded wait. The answers name no member, so they need no token. Thread-safe.
  */
 public final class ProbeRoutes {
     /** How long the node's loop may take to answer: less than the second after which Kubernetes stops listening by default. */
@@ -28,21 +28,20 @@ public final class ProbeRoutes {
 
     private final Cluster cluster;
     private final RunningAgent agent;
-    /** What the loop was asked last: while it is stuck, questions do not pile up before it. */
+    /** The last question to the loop. While the loop is stuck, probes share it instead of piling up. */
     private @Nullable CompletableFuture<?> question;
 
-    /** Of a node, and the process around it. */
     public ProbeRoutes(Cluster cluster, RunningAgent agent) {
         this.cluster = cluster;
         this.agent = agent;
     }
 
-    /** What a probe is told. */
+    /** The answer to a probe. */
     record Probed(
             @Field("Whether it is so") boolean ok,
             @Field("Why not; else empty") String reason) {}
 
-    /** What they answer. */
+    /** Returns the two routes. */
     public List<Route> routes() {
         return List.of(
                 Route.of(GET, "/livez", "Whether the node's loop turns", call -> answer(call, notLive()))
@@ -57,7 +56,10 @@ public final class ProbeRoutes {
                         .answersWhether(Probed.class));
     }
 
-    /** Why the agent had better be started anew; empty if it is well. Waits for the node's loop, within {@link #PATIENCE}. */
+    /**
+     * Returns why the agent should be restarted; empty if it is live. Waits for the node's loop for at most
+     * {@link #PATIENCE}.
+     */
     String notLive() {
         if (cluster.closed().isDone()) {
             return "the node has stopped";
@@ -75,7 +77,7 @@ public final class ProbeRoutes {
         }
     }
 
-    /** Why nobody should send work here; empty if the agent is ready. Waits as {@link #notLive} does. */
+    /** Returns why the agent should get no work; empty if it is ready. Waits as {@link #notLive} does. */
     public String notReady() {
         ClusterMember.Status status = cluster.self().status();
         if (status == ClusterMember.Status.LEAVING || status == ClusterMember.Status.LEFT) {
@@ -88,7 +90,7 @@ public final class ProbeRoutes {
     private synchronized CompletableFuture<?> ask() {
         CompletableFuture<?> asked = question;
         if (asked == null || asked.isDone()) {
-            // Of the questions that only the loop can answer, the cheapest.
+            // This is the cheapest question that only the loop can answer.
             asked = cluster.coordinate(cluster.self().name());
             question = asked;
         }

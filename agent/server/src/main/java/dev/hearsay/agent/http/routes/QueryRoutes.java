@@ -21,10 +21,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Queries: all answers when it has ended, or each as it comes. */
+/** The route for queries. It returns all answers at the end, or streams each as it comes. */
 final class QueryRoutes {
-    /** Longest query; a request waits for it. */
-    static final Duration LONGEST = Duration.ofMinutes(1);
+    /** The longest timeout of a query, because the HTTP request waits for it. */
+    static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
 
     private final HttpContext context;
 
@@ -32,19 +32,19 @@ final class QueryRoutes {
         this.context = context;
     }
 
-    /** A query to be; see {@link QueryRequest}. */
+    /** A query to send; see {@link QueryRequest}. */
     record QueryBody(
             @Field("What is asked, as 'load'") String name,
 
-            @Field(value = "What there is to know about it, as text", optional = true) @Nullable String payload,
+            @Field(value = "The payload, as text", optional = true) @Nullable String payload,
 
-            @Field(value = "The same in Base64, for what is no text", optional = true) @Nullable String payloadBase64,
+            @Field(value = "The payload in Base64, if it is not text", optional = true) @Nullable String payloadBase64,
 
             @Field(value = "Who shall answer, by name; everybody by default", optional = true) @Nullable List<String> nodes,
 
             @Field(value = "Who shall answer, by expressions (RE2) found in their tags", optional = true) @Nullable Map<String, String> tags,
 
-            @Field(value = "Whether whoever hears it says so at once", optional = true)
+            @Field(value = "Whether members acknowledge it at once", optional = true)
             boolean ack,
 
             @Field(value = "How long to wait, as '5s', at most '60s'; by default Serf's formula", optional = true)
@@ -68,7 +68,7 @@ final class QueryRoutes {
     /** In a stream, the data of {@code ack}. */
     record AckBody(@Field("Who has heard it") String from) {}
 
-    /** What came of a query. In a stream, the data of {@code done}, which comes last. */
+    /** The result of a query. In a stream, the data of {@code done}, which comes last. */
     record QueryResultBody(
             @Field("Who heard it, if acks were asked for") List<String> acks,
             @Field("Who answered what") List<AnswerBody> answers,
@@ -76,7 +76,7 @@ final class QueryRoutes {
             @Field("Live members that were to answer and did not")
             List<String> silent,
 
-            @Field("Whether everybody answered who was to") boolean complete,
+            @Field("Whether all expected members answered") boolean complete,
 
             @Field("From the question to the end, in seconds")
             double tookSeconds) {
@@ -167,8 +167,8 @@ final class QueryRoutes {
         } catch (IllegalArgumentException e) {
             throw Problem.invalid("timeout", String.valueOf(e.getMessage()));
         }
-        if (timeout.compareTo(LONGEST) > 0) {
-            throw Problem.invalid("timeout", "must be at most " + Durations.text(LONGEST));
+        if (timeout.compareTo(MAX_TIMEOUT) > 0) {
+            throw Problem.invalid("timeout", "must be at most " + Durations.text(MAX_TIMEOUT));
         }
         return timeout;
     }

@@ -32,7 +32,7 @@ final class ServiceRoutes {
         this.agent = agent;
     }
 
-    /** A service, by those of its instances that match. */
+    /** A summary of a service's matching instances. */
     record ServiceSummary(
             @Field("Its name") String name,
             @Field("How many instances pass") long passing,

@@ -54,7 +54,7 @@ final class SetRoutes {
 
             @Field(value = "The element in Base64, instead", optional = true) @Nullable String elementBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; for good by default", optional = true) @Nullable String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
 
     /** An element to remove. */
     record RemoveElement(
@@ -65,9 +65,9 @@ final class SetRoutes {
     List<Route> routes() {
         return List.of(
                 Route.of(GET, "/v1/state/sets/{set}", "The elements of a set", this::all)
-                        .parameter("prefix", "only elements that begin so")
+                        .parameter("prefix", "only elements with this prefix")
                         .parameter("limit", "most elements, 1 to 1000; 100 by default")
-                        .parameter("cursor", "'next' of the answer before")
+                        .parameter("cursor", "'next' of the previous answer")
                         .answers(200, SetBody.class),
                 Route.of(POST, "/v1/state/sets/{set}/add", "Adds an element of any bytes to a set", this::addAny)
                         .takes(AddElement.class)
@@ -86,7 +86,7 @@ final class SetRoutes {
                                 this::get)
                         .answers(200, ElementBody.class),
                 Route.of(PUT, "/v1/state/sets/{set}/{element}", "Adds an element to a set", this::put)
-                        .parameter("ttl", "for how long, as 10m or 1h30m; for good by default")
+                        .parameter("ttl", "for how long, as 10m or 1h30m; no expiry by default")
                         .answers(200, WrittenBody.class),
                 Route.of(DELETE, "/v1/state/sets/{set}/{element}", "Takes an element out of a set", this::delete)
                         .answers(200, WrittenBody.class));

@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
 /** A request about shared state, and its answer: names in the path, the value in the body, and why it is refused. */
 final class StateCall {
     /** Most keys in one answer. */
-    static final int MOST_KEYS = 1000;
-    /** How many keys an answer has if nobody says. */
+    static final int MAX_KEYS = 1000;
+    /** How many keys an answer has by default. */
     static final int KEYS = 100;
-    /** When to come back if the disk is too slow. */
+    /** When a client should retry if the disk is too slow. */
     private static final int STORE_RETRY_SECONDS = 1;
 
     private final Cluster cluster;
@@ -63,39 +63,39 @@ final class StateCall {
 
             @Field(value = "The value in Base64, instead", optional = true) @Nullable String valueBase64,
 
-            @Field(value = "For how long, as 10m or 1h30m; for good by default", optional = true) @Nullable String ttl) {}
+            @Field(value = "For how long, as 10m or 1h30m; no expiry by default", optional = true) @Nullable String ttl) {}
 
     /** A write took place. */
     record WrittenBody(
             @Field("Always true: this agent has it, in its file if it has one; the others a moment later")
             boolean written) {}
 
-    /** The state itself. */
+    /** Returns the state itself. */
     State state() {
         return states.state();
     }
 
-    /** The services, which live in shared state and share its refusals. */
+    /** Returns the services, which live in shared state and share its refusals. */
     Services services() {
         return cluster.services();
     }
 
-    /** Where the path points to in a map or a set. */
+    /** Returns the place in a map or a set that the path names. */
     Place place(StateType type, String collection, String key) throws Problem {
         return new Place(type, name(collection), key(key));
     }
 
-    /** The register that the path names. */
+    /** Returns the register that the path names. */
     Place register(String part) throws Problem {
         return new Place(StateType.REGISTER, name(part), Bytes.EMPTY);
     }
 
-    /** The fact of this agent that the path names. */
+    /** Returns the fact of this agent that the path names. */
     Place ownFact(String part) throws Problem {
         return states.ownFact(key(part));
     }
 
-    /** The name of a collection or a member, from the path. */
+    /** Returns the name of a collection or a member, from the path. */
     String name(String part) throws Problem {
         byte[] bytes = call.pathBytes(part);
         String name = JsonBytes.text(Bytes.of(bytes));
@@ -106,7 +106,7 @@ final class StateCall {
         return name;
     }
 
-    /** A key, or an element of a set, from the path: any bytes. */
+    /** Returns a key, or an element of a set, from the path: any bytes. */
     private Bytes key(String part) throws Problem {
         return shortEnough(part, call.pathBytes(part));
     }
@@ -120,9 +120,9 @@ final class StateCall {
     }
 
     /**
-     * What stands there.
+     * Returns the values at that place.
      *
-     * @throws Problem 404 if that is nothing
+     * @throws Problem 404 if there are none
      */
     List<byte[]> values(Place at) throws Problem {
         List<byte[]> values = states.values(at);
@@ -138,7 +138,7 @@ final class StateCall {
         String ttl = call.parameter("ttl");
         if (value == null) {
             if (ttl != null) {
-                throw Problem.invalid("ttl", "stands in the body if that is JSON, not behind the question mark");
+                throw Problem.invalid("ttl", "belongs in the body if that is JSON, not in the query string");
             }
             ValueBody body = call.body(ValueBody.class);
             value = either("value", body.value(), body.valueBase64());
@@ -192,7 +192,7 @@ final class StateCall {
         return new Problem(404, "not_found", what, null);
     }
 
-    /** The element of a set that stands in one of two fields of the body. */
+    /** Returns the element of a set that the body gives as text or in Base64. */
     Place element(@Nullable String text, @Nullable String base64) throws Problem {
         return new Place(StateType.SET, name("set"), shortEnough("element", either("element", text, base64)));
     }
@@ -204,7 +204,7 @@ final class StateCall {
         return JsonBytes.read(field, text, base64);
     }
 
-    /** A time to live; zero for good. */
+    /** Parses a time to live; zero for none. */
     static Duration timeToLive(@Nullable String text) throws Problem {
         try {
             return text == null ? Duration.ZERO : Durations.parse(text);
@@ -232,7 +232,7 @@ final class StateCall {
                     }
                 }
                 default -> {
-                    // The client may know another.
+                    // The client may accept another type.
                 }
             }
         }
@@ -243,7 +243,7 @@ final class StateCall {
                 null);
     }
 
-    /** Whether the client wants the value as it is, not JSON. */
+    /** Returns whether the client wants the value as it is, not JSON. */
     boolean wantsRaw() {
         String best = call.accept().types().stream().findFirst().orElse("");
         return best.equals(Route.BYTES) || best.startsWith("text/");
@@ -254,7 +254,7 @@ final class StateCall {
         return call.await(write, cause -> problem(cause, "state_full"));
     }
 
-    /** The same for a change of services, which also fails if the agent cannot save its registrations. */
+    /** Waits for a change of services, which also fails if the agent cannot save its registrations. */
     <T> T awaitServices(CompletableFuture<T> change) throws Problem {
         return call.await(change, cause -> problem(cause, "not_stored"));
     }

@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
  * @param next the parameter {@code cursor} of the next part; null if there is none
  */
 record StatePage(List<StateView.Item> items, @Nullable String next) {
-    /** A part ends behind the value with which it has so many bytes. */
-    static final int MOST_BYTES = 4 << 20;
+    /** A page ends after the value with which it reaches this many bytes. */
+    static final int MAX_BYTES = 4 << 20;
     /** How many are read at a time. */
     private static final int CHUNK = 64;
 
     /** Reads the part that the parameters {@code prefix}, {@code limit} and {@code cursor} ask for. */
     static StatePage read(StateView view, StateType type, String collection, Call call) throws Problem {
-        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MAX_KEYS);
         String begin = call.parameter("prefix");
         Bytes prefix = begin == null ? Bytes.EMPTY : Bytes.of(begin.getBytes(StandardCharsets.UTF_8));
         Bytes after = cursor(call.parameter("cursor"));
         List<StateView.Item> items = new ArrayList<>();
         long bytes = 0;
-        while (items.size() <= limit && bytes <= MOST_BYTES) {
+        while (items.size() <= limit && bytes <= MAX_BYTES) {
             List<StateView.Item> more = view.page(type, collection, prefix, after, CHUNK);
             for (StateView.Item item : more) {
-                if (items.size() <= limit && bytes <= MOST_BYTES) {
+                if (items.size() <= limit && bytes <= MAX_BYTES) {
                     items.add(item);
                     bytes += item.value().length();
                     after = item.key();
@@ -45,7 +45,7 @@ record StatePage(List<StateView.Item> items, @Nullable String next) {
             }
         }
         boolean rest = items.size() > limit;
-        if (!rest && after != null && bytes > MOST_BYTES) {
+        if (!rest && after != null && bytes > MAX_BYTES) {
             rest = !view.page(type, collection, prefix, after, 1).isEmpty();
         }
         List<StateView.Item> part = items.subList(0, Math.min(limit, items.size()));

@@ -27,7 +27,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What all members share: what there is, what each tells of itself, and what could not be right. */
+/** The routes for the overview of shared state, the members' facts and the quarantine. */
 final class StateRoutes {
     private final Cluster cluster;
 
@@ -35,7 +35,7 @@ final class StateRoutes {
         this.cluster = cluster;
     }
 
-    /** All of it, in numbers. */
+    /** The overview of shared state. */
     record StateBody(
             @Field("fact, map, set, counter and register") List<TypeBody> types,
 
@@ -74,14 +74,14 @@ final class StateRoutes {
             @Field("Most of this agent's own writes that may wait to be sent, in bytes")
             long backlogBytes) {}
 
-    /** Who tells something of itself. */
+    /** The members that have facts. */
     record FactMembers(
             @Field("Members, by name") List<CollectionBody> members,
 
             @Field(value = "The parameter 'cursor' of the next part; absent if there is none", optional = true)
             @Nullable String next) {}
 
-    /** What a member tells of itself. */
+    /** A member's facts. */
     record FactsBody(
             @Field("The member") String member,
             @Field("Facts, by the bytes of their keys") List<EntryBody> facts,
@@ -89,11 +89,11 @@ final class StateRoutes {
             @Field(value = "The parameter 'cursor' of the next part; absent if there is none", optional = true)
             @Nullable String next) {}
 
-    /** What could not be right. */
+    /** The quarantined entries. */
     record QuarantineBody(
             @Field("The last of them, the oldest first") List<QuarantinedBody> entries) {}
 
-    /** An entry that could not be right; whatever it says of itself may be wrong. */
+    /** A quarantined entry. Any of its fields may be wrong. */
     record QuarantinedBody(
             @Field("fact, map, set, counter, register, or the number of another type")
             String type,
@@ -114,31 +114,31 @@ final class StateRoutes {
                 Route.of(GET, "/v1/state", "What is shared: collections, figures, limits", this::state)
                         .parameter("limit", "most collections of each type, 1 to 1000; 100 by default")
                         .answers(200, StateBody.class),
-                Route.of(GET, "/v1/state/quarantine", "The last entries that could not be right", this::quarantine)
+                Route.of(GET, "/v1/state/quarantine", "The last quarantined entries", this::quarantine)
                         .answers(200, QuarantineBody.class),
-                Route.of(GET, "/v1/state/facts", "Who tells something of itself", this::members)
+                Route.of(GET, "/v1/state/facts", "The members that have facts", this::members)
                         .parameter("limit", "most members, 1 to 1000; 100 by default")
-                        .parameter("cursor", "'next' of the answer before")
+                        .parameter("cursor", "'next' of the previous answer")
                         .answers(200, FactMembers.class),
-                Route.of(GET, "/v1/state/facts/{name}", "What the member of that name tells of itself", this::facts)
-                        .parameter("prefix", "only keys that begin so")
+                Route.of(GET, "/v1/state/facts/{name}", "The facts of the member of that name", this::facts)
+                        .parameter("prefix", "only keys with this prefix")
                         .parameter("limit", "most facts, 1 to 1000; 100 by default")
-                        .parameter("cursor", "'next' of the answer before")
+                        .parameter("cursor", "'next' of the previous answer")
                         .answers(200, FactsBody.class),
-                Route.of(PUT, "/v1/state/facts/{name}", "Tells something of this agent under that key", this::put)
+                Route.of(PUT, "/v1/state/facts/{name}", "Sets a fact of this agent", this::put)
                         .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
                 Route.of(
                                 DELETE,
                                 "/v1/state/facts/{name}",
-                                "Takes back what this agent told under that key",
+                                "Deletes a fact of this agent",
                                 this::delete)
                         .answers(200, WrittenBody.class));
     }
 
     private void state(Call call) throws Problem, IOException {
         State state = new StateCall(cluster, call).state();
-        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MAX_KEYS);
         StateView view = state.snapshot();
         List<TypeBody> types = new ArrayList<>();
         for (StateType type : StateType.values()) {
@@ -182,10 +182,10 @@ final class StateRoutes {
 
     private void members(Call call) throws Problem, IOException {
         StateView view = new StateCall(cluster, call).state().snapshot();
-        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MOST_KEYS);
+        int limit = call.number("limit", StateCall.KEYS, 1, StateCall.MAX_KEYS);
         String cursor = call.parameter("cursor");
         SortedSet<String> names = view.names(StateType.FACT);
-        // Behind a name there is nothing before the same name with a zero.
+        // No name sorts between a name and the same name with a zero appended.
         Iterator<String> rest = (cursor == null ? names : names.tailSet(cursor + '\0')).iterator();
         List<CollectionBody> members = new ArrayList<>();
         String last = null;

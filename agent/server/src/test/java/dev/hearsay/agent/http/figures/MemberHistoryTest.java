@@ -48,16 +48,16 @@ class MemberHistoryTest {
     @Test
     void aMemberThatComesAndGoesPushesOutItsOwnPastAndNotThatOfOthers() {
         hear("quiet", MemberEvent.Kind.JOINED, "", 0);
-        for (int i = 1; i <= MemberHistory.MOST + 10; i++) {
+        for (int i = 1; i <= MemberHistory.MAX_EVENTS + 10; i++) {
             hear("busy", i % 2 == 0 ? MemberEvent.Kind.REFUTED : MemberEvent.Kind.SUSPECTED, "", i);
         }
         assertEquals(1, history.of("quiet").entries().size());
         HistoryBody busy = history.of("busy");
-        assertEquals(MemberHistory.MOST_PER_MEMBER, busy.entries().size());
-        assertEquals(MemberHistory.MOST + 10 - MemberHistory.MOST_PER_MEMBER, busy.forgotten());
+        assertEquals(MemberHistory.MAX_PER_MEMBER, busy.entries().size());
+        assertEquals(MemberHistory.MAX_EVENTS + 10 - MemberHistory.MAX_PER_MEMBER, busy.forgotten());
         assertEquals(
-                NOON.plusSeconds(MemberHistory.MOST + 10L).toString(),
-                busy.entries().get(MemberHistory.MOST_PER_MEMBER - 1).at());
+                NOON.plusSeconds(MemberHistory.MAX_EVENTS + 10L).toString(),
+                busy.entries().get(MemberHistory.MAX_PER_MEMBER - 1).at());
     }
 
     @Test
@@ -65,7 +65,7 @@ class MemberHistoryTest {
         hear("first", MemberEvent.Kind.JOINED, "", 0);
         hear("second", MemberEvent.Kind.JOINED, "", 1);
         hear("second", MemberEvent.Kind.SUSPECTED, "", 2);
-        for (int i = 0; i < MemberHistory.MOST - 1; i++) {
+        for (int i = 0; i < MemberHistory.MAX_EVENTS - 1; i++) {
             hear("m" + i, MemberEvent.Kind.JOINED, "", 3 + i);
         }
         assertEquals(List.of(), history.of("first").entries());
