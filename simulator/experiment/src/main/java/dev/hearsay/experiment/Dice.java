@@ -12,17 +12,17 @@ public final class Dice {
         random = new Prng(seed);
     }
 
-    /** True once in {@code 100 / percent} times. */
+    /** Returns true with a chance of that many percent. */
     public boolean chance(int percent) {
         return random.below(100) < percent;
     }
 
-    /** Both ends included, each number equally likely. */
+    /** Draws a number uniformly, both ends included. */
     public int between(int least, int most) {
         return least + random.below(most - least + 1);
     }
 
-    /** Both ends included, each order of magnitude equally likely. */
+    /** Draws a number, both ends included, with each order of magnitude equally likely. */
     public long spread(long least, long most) {
         double low = StrictMath.log((double) least);
         double high = StrictMath.log((double) most);
@@ -39,7 +39,7 @@ public final class Dice {
         return choices.get(random.below(choices.size()));
     }
 
-    /** An index, as likely as its weight among all. */
+    /** Draws an index in proportion to its weight. */
     public int weighted(int... weights) {
         int sum = 0;
         for (int weight : weights) {
@@ -54,7 +54,7 @@ public final class Dice {
         return index;
     }
 
-    /** A duration in milliseconds as scenario files have it, each order of magnitude equally likely. */
+    /** Draws a duration in the notation of scenario files, with each order of magnitude equally likely. */
     public String millis(long least, long most) {
         return millis(spread(least, most));
     }
@@ -63,7 +63,7 @@ public final class Dice {
         return millis % 1000 == 0 ? millis / 1000 + "s" : millis + "ms";
     }
 
-    /** A share from 0.1 % up to that many percent, each order of magnitude equally likely. */
+    /** Draws a share from 0.1 % up to that many percent, with each order of magnitude equally likely. */
     public String percent(int most) {
         return String.format(Locale.ROOT, "%.1f %%", spread(1, most * 10L) / 10.0);
     }

@@ -23,7 +23,7 @@ import scala.runtime.BoxedUnit;
  */
 public final class SparkEngine implements Engine {
     /** Most partitions of one sweep: Spark's driver keeps something about each. */
-    static final int MOST_PARTITIONS = 10_000;
+    static final int MAX_PARTITIONS = 10_000;
 
     private static final String GROUP = "hearsay-sweep";
 
@@ -49,7 +49,7 @@ public final class SparkEngine implements Engine {
         try {
             context.sc()
                     .runJob(
-                            context.parallelize(tasks, Math.min(tasks.size(), MOST_PARTITIONS))
+                            context.parallelize(tasks, Math.min(tasks.size(), MAX_PARTITIONS))
                                     .rdd(),
                             new Partition(shared),
                             arrivals,

@@ -63,7 +63,8 @@ final class QueryCommand extends ClientCommand {
     @Option(
             names = "-relay-factor",
             paramLabel = "N",
-            description = "Sends each answer also through this many other members, in case a path is broken. Default: 0.")
+            description =
+                    "Sends each answer also through this many other members, in case a path is broken. Default: 0.")
     private String relayFactorFlag = "0";
 
     @Parameters(

@@ -1,10 +1,9 @@
 package dev.hearsay.experiment.compare;
 
-/** Something that cannot be compared. The message is for the person who asked: what, where, which rule. */
+/** Two results cannot be compared. The message tells the user what is wrong, and where. */
 public final class CompareException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    /** With that message. */
     public CompareException(String message) {
         super(message);
     }

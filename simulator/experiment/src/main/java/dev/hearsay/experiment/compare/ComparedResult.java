@@ -28,7 +28,7 @@ import java.util.Map;
  * @param points rows by parameters, in the order of the grid; a single run is one point without parameters
  */
 public record ComparedResult(String place, String scenario, String text, Map<Map<String, String>, List<Row>> points) {
-    /** What a single run leaves. */
+    /** The file that a single run writes. */
     private static final String RUN = "result.json";
 
     /** Enough to see what a file begins with. */
@@ -76,7 +76,7 @@ public record ComparedResult(String place, String scenario, String text, Map<Map
         }
     }
 
-    /** Of a sweep. */
+    /** Converts the results of a sweep. */
     static ComparedResult of(Path place, Results results) {
         Map<Map<String, String>, List<Row>> points = new LinkedHashMap<>();
         results.byPoint().forEach((point, rows) -> {
@@ -88,13 +88,13 @@ public record ComparedResult(String place, String scenario, String text, Map<Map
                 place.toString(), results.plan().scenario(), results.plan().text(), points);
     }
 
-    /** Of a single run. */
+    /** Converts the result of a single run. */
     static ComparedResult of(Path place, RunResult result) {
         Row row = Row.of(new Run(new Point(0, Map.of()), result.seed()), result);
         return new ComparedResult(place.toString(), result.scenario(), result.text(), Map.of(Map.of(), List.of(row)));
     }
 
-    /** How many runs there are. */
+    /** Returns how many runs there are. */
     int runs() {
         return points.values().stream().mapToInt(List::size).sum();
     }

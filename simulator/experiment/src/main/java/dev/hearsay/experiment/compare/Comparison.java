@@ -15,7 +15,7 @@ import java.util.TreeSet;
  *
  * @param before the first
  * @param after the second
- * @param least changes below this share of the value before are negligible, however sure they are
+ * @param least changes below this share of the value before are negligible, however significant they are
  * @param points what both have, in the order of the first
  * @param onlyBefore points that only the first has
  * @param onlyAfter points that only the second has
@@ -42,7 +42,7 @@ public record Comparison(
             Map<String, String> parameters, int runsBefore, int runsAfter, boolean sameRuns, List<Finding> findings) {}
 
     /**
-     * Compares.
+     * Compares two results.
      *
      * @param metrics those that are of interest; empty for all
      * @param least 0 to 1
@@ -88,7 +88,7 @@ public record Comparison(
         return new Comparison(before, after, least, points, onlyBefore, onlyAfter, differing.size());
     }
 
-    /** Whether something got worse. */
+    /** Returns whether something got worse. */
     public boolean worse() {
         return points.stream()
                 .flatMap(point -> point.findings().stream())

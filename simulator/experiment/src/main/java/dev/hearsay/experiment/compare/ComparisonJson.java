@@ -12,7 +12,7 @@ import java.util.Map;
 public final class ComparisonJson {
     private ComparisonJson() {}
 
-    /** All of it, with line ends. */
+    /** Formats the whole comparison, with line ends. */
     public static String show(Comparison comparison) {
         ObjectNode tree = StableJson.object();
         tree.put("format", "hearsay-comparison-1");

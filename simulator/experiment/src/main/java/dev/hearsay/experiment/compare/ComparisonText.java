@@ -12,11 +12,11 @@ import java.util.stream.Collectors;
 /** A comparison in plain words. */
 public final class ComparisonText {
     /** Most points that a list of points names. */
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private ComparisonText() {}
 
-    /** All of it, with line ends. */
+    /** Formats the whole comparison, with line ends. */
     public static String show(Comparison comparison) {
         StringBuilder text = new StringBuilder();
         ComparedResult before = comparison.before();
@@ -67,8 +67,8 @@ public final class ComparisonText {
 
     static String show(List<Map<String, String>> points) {
         String named =
-                points.stream().limit(MOST_NAMED).map(ComparisonText::show).collect(Collectors.joining("; "));
-        return named + (points.size() > MOST_NAMED ? "; and " + (points.size() - MOST_NAMED) + " more" : "");
+                points.stream().limit(MAX_NAMED).map(ComparisonText::show).collect(Collectors.joining("; "));
+        return named + (points.size() > MAX_NAMED ? "; and " + (points.size() - MAX_NAMED) + " more" : "");
     }
 
     private static String show(Map<String, String> parameters) {
@@ -119,7 +119,7 @@ public final class ComparisonText {
         }
     }
 
-    /** The findings of that verdict. */
+    /** Returns the findings of that verdict. */
     private static List<Finding> with(AtPoint point, Verdict verdict) {
         return point.findings().stream()
                 .filter(finding -> finding.verdict() == verdict)
@@ -132,7 +132,10 @@ public final class ComparisonText {
         }
     }
 
-    /** {@code slower: detection-all.p99 8.10 s -> 9.70 s (+20 %, p = 0.0004, 20 pairs; shift 1.2 s to 2.0 s)}. */
+    /**
+     * Formats a change: {@code slower: detection-all.p99 8.10 s -> 9.70 s (+20 %, p = 0.0004, 20 pairs; shift 1.2 s to
+     * 2.0 s)}.
+     */
     static String changed(Finding finding) {
         Metric metric = Finding.metric(finding.metric());
         Metric.Unit unit = metric.unit();

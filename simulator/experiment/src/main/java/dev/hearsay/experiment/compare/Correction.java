@@ -6,10 +6,11 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Judges many tests together, so that with {@link #LEVEL} at most one of them is called significant if nothing changed at all.
+ * Corrects for multiple tests: if nothing has changed, the chance that any test is called significant is at most
+ * {@link #LEVEL}.
  *
- * <p>Tests that could not be significant with any outcome, since they have too few values that differ, are set aside first (Tarone
- * 1990); among the others Holm's procedure (1979) decides.
+ * <p>Tests that could not be significant with any outcome, since they have too few values that differ, are set aside
+ * first (Tarone 1990); among the others Holm's procedure (1979) decides.
  */
 final class Correction {
     /** How often, at most, a comparison of results that do not differ calls anything a change. */
@@ -53,12 +54,12 @@ final class Correction {
         return tests.stream().filter(test -> test.attainable() <= level).count();
     }
 
-    /** The p of that test, with regard to all others. */
+    /** Returns that test's p, adjusted for all the others. */
     double adjusted(int test) {
         return adjusted[test];
     }
 
-    /** Whether the test could have been significant at all. */
+    /** Returns whether the test could have been significant at all. */
     boolean tested(int test) {
         return tested[test];
     }
@@ -67,7 +68,10 @@ final class Correction {
         return tested[test] && adjusted[test] <= LEVEL;
     }
 
-    /** How many pairs suffice for each of so many tests to be significant, if all of them go one way. */
+    /**
+     * Returns how many pairs each of that many tests needs to be significant, if all pairs differ in the same
+     * direction.
+     */
     static int pairsNeeded(int tests) {
         int pairs = 1;
         while (Math.scalb(2.0, -pairs) > LEVEL / Math.max(1, tests)) {

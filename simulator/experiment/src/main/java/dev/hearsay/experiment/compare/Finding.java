@@ -3,7 +3,7 @@ package dev.hearsay.experiment.compare;
 import dev.hearsay.experiment.run.Metric;
 
 /**
- * What is to be said about one metric at one point.
+ * The verdict on one metric at one point, with its evidence.
  *
  * @param metric its name
  * @param verdict in one word
@@ -12,9 +12,9 @@ import dev.hearsay.experiment.run.Metric;
  * @param runsAfter how many of the second; the same number if they are pairs
  * @param differing how many pairs differ; without pairs, all values if any two differ
  * @param unmeasuredBefore runs of the first result at this point that did not measure it
- * @param unmeasuredAfter the same of the second
- * @param before mean of the runs that were compared
- * @param after mean of those
+ * @param unmeasuredAfter such runs of the second result
+ * @param before the mean of the first result's compared runs
+ * @param after the mean of the second's
  * @param judgement of the test
  * @param adjusted p with regard to all other tests of the comparison (Holm)
  */
@@ -35,7 +35,7 @@ record Finding(
     static final Metric FAILED = new Metric(
             "runs-failed", Metric.Unit.SHARE, Metric.Better.LOWER, "runs that broke an invariant or an expectation");
 
-    /** What a person wants to know first. */
+    /** The outcome in one word. */
     enum Verdict {
         /** It changed in the bad direction. */
         WORSE,
@@ -55,12 +55,12 @@ record Finding(
         ONE_SIDED
     }
 
-    /** The metric of that name. */
+    /** Returns the metric of that name. */
     static Metric metric(String name) {
         return name.equals(FAILED.name()) ? FAILED : Metric.named(name);
     }
 
-    /** The same with that verdict. */
+    /** Returns a copy with that verdict. */
     Finding as(Verdict other) {
         return new Finding(
                 metric,
@@ -77,17 +77,23 @@ record Finding(
                 adjusted);
     }
 
-    /** How much greater the mean is after, as a share of what it was before; infinite if that was zero and is no longer. */
+    /**
+     * Returns how much greater the mean is after, as a share of what it was before; infinite if that was zero and is no
+     * longer.
+     */
     double relative() {
         return relative(after - before);
     }
 
-    /** The shift likewise. */
+    /** Returns the shift, as a share of the mean before. */
     double relativeShift() {
         return relative(judgement.shift());
     }
 
-    /** The farthest that the interval reaches from no change, likewise: a greater shift would have been seen. */
+    /**
+     * Returns the interval's greatest distance from no change, as a share of the mean before. A greater shift would
+     * have been seen.
+     */
     double visible() {
         return Math.abs(relative(Math.max(Math.abs(judgement.low()), Math.abs(judgement.high()))));
     }

@@ -12,6 +12,6 @@ package dev.hearsay.experiment.compare;
  * @param high its upper end
  */
 record Judgement(String test, double p, double attainable, int direction, double shift, double low, double high) {
-    /** One less the confidence of the interval, halved: what each end may miss. */
+    /** The probability in each tail outside the confidence interval. */
     static final double TAIL = 0.025;
 }

@@ -3,8 +3,8 @@ package dev.hearsay.experiment.compare;
 import java.util.Arrays;
 
 /**
- * The k-th smallest of all sums, or differences, of two values, without making them all: a bisection over the values that a double
- * can have, in each step of which one walk counts how many pairs are not above.
+ * Selects the k-th smallest among the sums or differences of all pairs, without building them. It bisects the range of
+ * doubles, and each step counts in one pass how many pairs are not above the middle.
  */
 final class OrderedPairs {
     private final double[] lower;
@@ -17,13 +17,13 @@ final class OrderedPairs {
         this.means = means;
     }
 
-    /** The means of any two of the values, each with itself as well (Walsh averages). */
+    /** Returns the means of any two of the values, each with itself as well (Walsh averages). */
     static OrderedPairs means(double[] values) {
         double[] sorted = sorted(values);
         return new OrderedPairs(sorted, sorted, true);
     }
 
-    /** Every value of {@code after} less every value of {@code before}. */
+    /** Returns every value of {@code after} less every value of {@code before}. */
     static OrderedPairs differences(double[] before, double[] after) {
         double[] negated = Arrays.stream(before).map(x -> 0.0 - x).toArray();
         return new OrderedPairs(sorted(negated), sorted(after), false);
@@ -35,12 +35,12 @@ final class OrderedPairs {
         return sorted;
     }
 
-    /** How many pairs there are. */
+    /** Returns how many pairs there are. */
     long size() {
         return means ? upper.length * (upper.length + 1L) / 2 : (long) lower.length * upper.length;
     }
 
-    /** The middle one, or the mean of the two in the middle. */
+    /** Returns the middle one, or the mean of the two in the middle. */
     double median() {
         long size = size();
         double below = kth((size + 1) / 2);
@@ -48,7 +48,7 @@ final class OrderedPairs {
     }
 
     /**
-     * The k-th smallest.
+     * Returns the k-th smallest.
      *
      * @param k 1 to {@link #size}
      */

@@ -5,12 +5,12 @@ import org.hipparchus.distribution.continuous.NormalDistribution;
 import org.hipparchus.util.CombinatoricsUtils;
 
 /**
- * Mann and Whitney's test (1947; Wilcoxon's rank sum) of two groups. Equal values have the mean of their ranks. Exact up to
- * {@value #MOST_EXACT} values in all, from the distribution that these very ranks have; beyond it a normal distribution with that
- * one's deviation.
+ * The Mann-Whitney test (1947; Wilcoxon's rank sum) of two groups. Ties get the mean of their ranks. Up to
+ * {@value #MAX_EXACT} values in all, it uses the exact distribution of these ranks, and beyond that a normal
+ * distribution with the same deviation.
  */
 final class RankSum {
-    static final int MOST_EXACT = 40;
+    static final int MAX_EXACT = 40;
 
     private RankSum() {}
 
@@ -27,7 +27,7 @@ final class RankSum {
         boolean same = Arrays.stream(pooled).distinct().count() == 1;
         double p = 1;
         double attainable = 1;
-        if (!same && all <= MOST_EXACT) {
+        if (!same && all <= MAX_EXACT) {
             SubsetSums sums = SubsetSums.choices(ranks, after.length);
             p = sums.twoSided(sum);
             attainable =
@@ -48,7 +48,7 @@ final class RankSum {
                 skipped < 0 ? Double.POSITIVE_INFINITY : differences.kth(differences.size() - skipped));
     }
 
-    /** The greatest sum of so many ranks, or the least. */
+    /** Returns the greatest sum of {@code taken} ranks, or the least. */
     private static int end(int[] ranks, int taken, int sign) {
         return sign
                 * Arrays.stream(ranks)
@@ -76,7 +76,7 @@ final class RankSum {
 
     private static long skipped(int before, int after) {
         int all = before + after;
-        if (all > MOST_EXACT) {
+        if (all > MAX_EXACT) {
             double deviation = Math.sqrt((double) before * after * (all + 1.0) / 12);
             double z = new NormalDistribution(0, 1).inverseCumulativeProbability(1 - Judgement.TAIL);
             return (long) Math.floor((double) before * after / 2 - z * deviation - 0.5);

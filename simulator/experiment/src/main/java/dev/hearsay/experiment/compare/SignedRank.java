@@ -7,15 +7,15 @@ import org.hipparchus.stat.ranking.NaturalRanking;
 import org.hipparchus.stat.ranking.TiesStrategy;
 
 /**
- * Wilcoxon's signed-rank test (1945) of pairs. Pairs that do not differ are left out of the test, not of the estimate; equal
- * differences have the mean of their ranks. Exact up to {@value #MOST_EXACT} pairs, from the distribution that these very ranks have; beyond
- * it a normal distribution with that one's deviation.
+ * Wilcoxon's signed-rank test (1945) of pairs. Pairs that do not differ are left out of the test, but not of the
+ * estimate. Ties get the mean of their ranks. Up to {@value #MAX_EXACT} pairs, it uses the exact distribution of these
+ * ranks, and beyond that a normal distribution with the same deviation.
  *
- * <p>Hipparchus has this test too, but counts all subsets one by one (a thousand million for 30 pairs) and leaves ties out of
- * account, which are the rule among counts.
+ * <p>Hipparchus has this test too, but enumerates all subsets (a billion for 30 pairs) and ignores ties, which are
+ * common among counts.
  */
 final class SignedRank {
-    static final int MOST_EXACT = 60;
+    static final int MAX_EXACT = 60;
 
     private SignedRank() {}
 
@@ -31,7 +31,7 @@ final class SignedRank {
         }
         double p = changed.length == 0
                 ? 1
-                : changed.length <= MOST_EXACT ? SubsetSums.coins(ranks).twoSided(plus) : normal(ranks, plus, all);
+                : changed.length <= MAX_EXACT ? SubsetSums.coins(ranks).twoSided(plus) : normal(ranks, plus, all);
         OrderedPairs means = OrderedPairs.means(differences);
         long skipped = skipped(differences.length);
         return new Judgement(
@@ -44,7 +44,7 @@ final class SignedRank {
                 skipped < 0 ? Double.POSITIVE_INFINITY : means.kth(means.size() - skipped));
     }
 
-    /** Twice the ranks, which are whole numbers also where ties share a rank. */
+    /** Returns twice the ranks, which are whole numbers even where ties share a rank. */
     static int[] doubledRanks(double[] values) {
         if (values.length == 0) {
             return new int[0];
@@ -65,15 +65,18 @@ final class SignedRank {
         return normalTail(Math.abs(plus / 2.0 - all / 4.0), Math.sqrt(variance));
     }
 
-    /** Two-sided, of a statistic that lies on whole numbers (half a step is taken off). */
+    /** Returns the two-sided p of a statistic on whole numbers, with a continuity correction of half a step. */
     static double normalTail(double distance, double deviation) {
         double z = Math.max(0, distance - 0.5) / deviation;
         return Math.min(1, 2 * new NormalDistribution(0, 1).cumulativeProbability(-z));
     }
 
-    /** How many of the ordered means lie outside the confidence interval at either end; -1 if even all do not suffice. */
+    /**
+     * Returns how many of the ordered means lie outside the confidence interval at either end; -1 if there are too few
+     * pairs for an interval.
+     */
     private static long skipped(int pairs) {
-        if (pairs > MOST_EXACT) {
+        if (pairs > MAX_EXACT) {
             double mean = pairs * (pairs + 1.0) / 4;
             double deviation = Math.sqrt(pairs * (pairs + 1.0) * (2.0 * pairs + 1) / 24);
             double z = new NormalDistribution(0, 1).inverseCumulativeProbability(1 - Judgement.TAIL);
@@ -86,7 +89,7 @@ final class SignedRank {
         return below(SubsetSums.coins(ranks));
     }
 
-    /** The greatest sum that is not above either end's share, or -1. */
+    /** Returns the greatest sum whose lower tail is at most {@link Judgement#TAIL}, or -1. */
     static int below(SubsetSums sums) {
         int sum = -1;
         while (sums.atMost(sum + 1) <= Judgement.TAIL) {

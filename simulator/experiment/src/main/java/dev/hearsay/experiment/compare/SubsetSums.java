@@ -3,8 +3,8 @@ package dev.hearsay.experiment.compare;
 import java.util.Arrays;
 
 /**
- * How likely each sum is if chance picks some of these weights: the exact distribution of a rank statistic under the hypothesis that
- * nothing changed, given the ties that there are. Counted by adding one weight after the other.
+ * The distribution of the sum of a random subset of weights. That is the exact distribution of a rank statistic if
+ * nothing has changed, ties included. It is computed by adding one weight after the other.
  */
 final class SubsetSums {
     /** The probability of each sum, from 0. */
@@ -14,7 +14,7 @@ final class SubsetSums {
         this.probabilities = probabilities;
     }
 
-    /** Each weight is taken or not, by the toss of a coin. */
+    /** Returns the distribution when a coin toss decides on each weight. */
     static SubsetSums coins(int[] weights) {
         double[] ways = new double[sum(weights) + 1];
         ways[0] = 1;
@@ -28,7 +28,7 @@ final class SubsetSums {
         return new SubsetSums(ways);
     }
 
-    /** Exactly so many of the weights are taken, each choice as likely as any other. */
+    /** Returns the distribution when exactly {@code taken} weights are chosen at random. */
     static SubsetSums choices(int[] weights, int taken) {
         double[][] ways = new double[taken + 1][sum(weights) + 1];
         ways[0][0] = 1;
@@ -57,7 +57,7 @@ final class SubsetSums {
         return sum;
     }
 
-    /** The probability of that sum or less. */
+    /** Returns the probability of that sum or less. */
     double atMost(int sum) {
         double p = 0;
         for (int s = 0; s <= Math.min(sum, probabilities.length - 1); s++) {
@@ -66,7 +66,7 @@ final class SubsetSums {
         return p;
     }
 
-    /** The probability of that sum or more. */
+    /** Returns the probability of that sum or more. */
     double atLeast(int sum) {
         double p = 0;
         for (int s = Math.max(sum, 0); s < probabilities.length; s++) {
@@ -75,7 +75,7 @@ final class SubsetSums {
         return p;
     }
 
-    /** Twice the smaller tail that the sum is in, at most 1. */
+    /** Returns twice the smaller tail that the sum is in, at most 1. */
     double twoSided(int sum) {
         return Math.min(1, 2 * Math.min(atMost(sum), atLeast(sum)));
     }

@@ -35,7 +35,6 @@ final class TestedMetric {
         this.judgement = judgement;
     }
 
-    /** What the test says. */
     Optional<Judgement> judgement() {
         return judgement;
     }
@@ -78,7 +77,7 @@ final class TestedMetric {
         return differences;
     }
 
-    /** Whether there is something to test: no outcome of chance can make a difference of values that are all equal. */
+    /** Returns whether there is anything to test, which there is not if all values are equal. */
     boolean differs() {
         return judgement.isPresent() && judgement.get().attainable() < 1;
     }

@@ -13,15 +13,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What must hold in a scenario whatever happened in it: after the last fault all that run agree who is there, within a time that
- * follows from the configuration, and a while later on what they share. It is promised only where the faults end and the network
- * does little harm by itself; the second only where no clock is far ahead, whose writes nobody takes.
+ * Computes what must hold in any scenario: after the last fault, all running members agree on the membership within a
+ * time that follows from the configuration, and a while later on shared state. That is promised only if the faults end
+ * and the network itself does little harm. The second part also needs clocks that are not far ahead, because nobody
+ * accepts the writes of such a clock.
  */
 final class ConvergenceBound {
-    /** Most that the network may lose, break or delay all the time, each. */
-    static final double MOST_HARM = 0.02;
+    /** The greatest share of packets that the network may permanently lose, corrupt or delay, each. */
+    static final double MAX_HARM = 0.02;
 
-    /** Each of these chances to meet again may fail; that so many fail in a row does not happen. */
+    /** Any one chance to meet again may fail, but not this many in a row. */
     private static final int CHANCES = 20;
 
     private static final int STRETCHED_ABOVE = 32;
@@ -31,13 +32,13 @@ final class ConvergenceBound {
     /** Largest deviation of a clock that may stay, in millionths. */
     private static final double LASTING_PPM = 10_000;
 
-    /** How far all drifts together may put a clock ahead: half of what stamps may be. */
-    private static final double MOST_AHEAD_SECONDS = 30;
+    /** How far all drifts together may put a clock ahead: half of the allowed skew. */
+    private static final double MAX_AHEAD_SECONDS = 30;
 
-    /** How long a scenario is while nobody knows yet how long it must be. */
+    /** A provisional duration, until the needed one is known. */
     static final String LONG = "600s";
 
-    /** The same for a scenario that runs the library. */
+    /** The provisional duration of a scenario that runs the library. */
     static final String LONGEST = "30d";
 
     /** How long workloads go on after the last fault, in seconds. */
@@ -48,7 +49,7 @@ final class ConvergenceBound {
 
     private ConvergenceBound() {}
 
-    /** Whether anything is promised. */
+    /** Returns whether anything is promised. */
     static boolean exists(Scenario scenario) {
         Config config = scenario.config();
         NetworkPlan network = scenario.network();
@@ -66,9 +67,9 @@ final class ConvergenceBound {
         for (long i = 0; i < SAMPLES; i++) {
             longest = Math.max(longest, network.latency().nanos(i * (-1L >>> 8)));
         }
-        return network.loss() <= MOST_HARM
-                && network.corruption() <= MOST_HARM
-                && network.reordering() <= MOST_HARM
+        return network.loss() <= MAX_HARM
+                && network.corruption() <= MAX_HARM
+                && network.reordering() <= MAX_HARM
                 && 3 * longest < config.probeTimeoutNanos();
     }
 
@@ -80,7 +81,7 @@ final class ConvergenceBound {
         return ends || (fault.action().heals() && !(fault.action() instanceof Fault.ChangeNetwork));
     }
 
-    /** How long after the last fault all agree at the latest. */
+    /** Returns how long after the last fault all agree at the latest. */
     static Duration agreement(Scenario scenario) {
         Config config = scenario.config();
         int members = scenario.members().count();
@@ -103,7 +104,7 @@ final class ConvergenceBound {
         return config.pushPullIntervalNanos() * (doublings + 1);
     }
 
-    /** Whether clocks stay close enough that everybody takes everybody's writes. */
+    /** Returns whether clocks stay close enough that everybody takes everybody's writes. */
     private static boolean clocksAreClose(Scenario scenario) {
         double ahead = 0;
         for (Fault fault : scenario.faults()) {
@@ -114,7 +115,7 @@ final class ConvergenceBound {
                 ahead += Math.abs(drift.ppm()) / 1e6 * seconds;
             }
         }
-        return ahead <= MOST_AHEAD_SECONDS;
+        return ahead <= MAX_AHEAD_SECONDS;
     }
 
     /** Writes into the file what is promised, and gives it the time for it. */

@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Makes a list smaller while it still does something: ddmin (Zeller and Hildebrandt, Simplifying and Isolating Failure-Inducing
- * Input, IEEE TSE 28(2), 2002, section 3.2). In the end no single item can be taken away.
+ * Shrinks a list while it still causes a failure: ddmin (Zeller and Hildebrandt, Simplifying and Isolating
+ * Failure-Inducing Input, IEEE TSE 28(2), 2002, section 3.2). In the end no single item can be removed.
  */
 final class Ddmin {
     private Ddmin() {}
 
     /**
-     * A part of the items that still fails, in their order.
+     * Returns a sublist that still fails, in the original order.
      *
-     * @param fails is asked for parts; it need not be asked for the whole, which fails
+     * @param fails tests a sublist. The whole list is known to fail
      */
     static <T> List<T> minimum(List<T> items, Predicate<List<T>> fails) {
         List<T> left = items;
@@ -34,7 +34,7 @@ final class Ddmin {
         return left;
     }
 
-    /** One of so many parts, or all but one, whichever fails first; the whole if none does. */
+    /** Splits the items into parts, and returns the first part or complement that fails; all items if none does. */
     private static <T> List<T> smaller(List<T> items, int parts, Predicate<List<T>> fails) {
         if (items.size() == 1) {
             return fails.test(List.of()) ? List.of() : items;

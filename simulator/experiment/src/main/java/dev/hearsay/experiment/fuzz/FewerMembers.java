@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Changes a scenario file so that it has fewer members: whoever is gone, the last one stands in for. */
+/** Rewrites a scenario file for fewer members. The last member stands in for those that are removed. */
 final class FewerMembers {
     private static final Pattern NAME = Pattern.compile("\\bn([0-9]+)\\b");
     private static final Pattern RANDOM = Pattern.compile("\\brandom ([0-9]+)\\b");
@@ -32,7 +32,7 @@ final class FewerMembers {
         }
     }
 
-    /** Each keeps its share, but one member at least. */
+    /** Scales the zones. Each keeps its share, but at least one member. */
     private static void zones(Map<String, Object> zones, int before, int members) {
         int left = members;
         List<String> names = new ArrayList<>(zones.keySet());

@@ -34,12 +34,12 @@ public final class FindingFiles {
         return file;
     }
 
-    /** The first line of what went wrong. */
+    /** Returns the first line of what went wrong. */
     public static String headline(Failure failure) {
         return failure.message().lines().findFirst().orElse(failure.kind());
     }
 
-    /** The whole story: the scenario, how to see it again, what went wrong. */
+    /** Returns the full report: the scenario, how to replay it, and what went wrong. */
     public static String text(String file, Finding found, Reducer.Reduced reduced) {
         return headline(reduced.failure()) + "\n\nScenario " + found.number() + ", reduced in " + reduced.runs()
                 + " runs"
@@ -48,7 +48,7 @@ public final class FindingFiles {
                 + reduced.failure().message() + "\n";
     }
 
-    /** The command that shows it, up to a little after it has shown. */
+    /** Returns the command that replays the run until shortly after the failure. */
     public static String replay(String file, Reducer.Reduced reduced) {
         Failure failure = reduced.failure();
         double until = failure.seconds() + A_LITTLE_SECONDS;

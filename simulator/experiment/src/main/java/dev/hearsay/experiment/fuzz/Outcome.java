@@ -3,7 +3,7 @@ package dev.hearsay.experiment.fuzz;
 import java.util.Optional;
 
 /**
- * What came of one run.
+ * The result of one run.
  *
  * @param failure what went wrong, if anything
  * @param seconds of virtual time that passed

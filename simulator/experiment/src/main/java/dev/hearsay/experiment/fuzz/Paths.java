@@ -22,7 +22,7 @@ final class Paths {
             return new Path(List.copyOf(longer));
         }
 
-        /** Whether it is below that key at the top. */
+        /** Returns whether it is below that key at the top. */
         boolean in(String key) {
             return steps.get(0).equals(key);
         }
@@ -33,7 +33,10 @@ final class Paths {
         }
     }
 
-    /** All places, those near the top first; of a list, the later items first, so that they can go one after the other. */
+    /**
+     * Returns all places, those near the top first. Later items of a list come first, so that they can be removed one
+     * after the other.
+     */
     static List<Path> all(Map<String, Object> root) {
         Map<Path, Object> found = new LinkedHashMap<>();
         List<Path> level = List.of(new Path(List.of()));
@@ -64,7 +67,7 @@ final class Paths {
         }
     }
 
-    /** What stands there; null if nothing. */
+    /** Returns the value at that place, or null. */
     static @Nullable Object get(Map<String, Object> root, Path path) {
         return at(root, path.steps);
     }

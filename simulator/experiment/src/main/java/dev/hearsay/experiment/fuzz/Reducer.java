@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Takes from a scenario that fails what it does not need to fail: faults, work, settings, members, time, digits. What is left fails
- * in the same way, that is, with a failure of the same {@linkplain Failure#kind kind}. Where a promise is broken, what is left is
- * still owed that promise. One use only.
+ * Removes from a failing scenario whatever the failure does not need: faults, work, settings, members, time, digits.
+ * The rest still fails with the same {@linkplain Failure#kind kind}. If the failure is a broken promise, the reduced
+ * scenario still qualifies for that promise. One use only.
  */
 public final class Reducer {
-    /** A place that must stay. */
+    /** The places that must stay. */
     private static final Set<String> KEPT = Set.of("name", "seed", "duration", "cluster", "cluster.members", "faults");
 
     /** Values that have no simpler ones, or whose turn is elsewhere. */
@@ -96,7 +96,7 @@ public final class Reducer {
 
     // ---- whether it still fails
 
-    /** Takes the changed scenario for the best one if it fails in the same way, with one of so many other seeds at worst. */
+    /** Keeps the changed scenario if it fails in the same way, with its own seed or one of {@code otherSeeds} more. */
     private boolean take(Consumer<Map<String, Object>> change, int otherSeeds) {
         ScenarioTree changed = best.with(change);
         String before = best.text();
@@ -106,7 +106,7 @@ public final class Reducer {
         for (long i = 0; i <= otherSeeds && hasTime(); i++) {
             long tried = i == 0 ? seed : i;
             if ((i == 0 || tried != seed) && fails(changed, tried)) {
-                // What the bound rewrites comes back as it was.
+                // A change that the bound rewrites may leave the text as it was.
                 return !best.text().equals(before);
             }
         }
@@ -144,7 +144,7 @@ public final class Reducer {
         return true;
     }
 
-    /** Whether the scenario must stay long enough to settle. Workloads of the library are judged at its end. */
+    /** Returns whether the scenario must stay long enough to settle. Workloads of the library are judged at its end. */
     private boolean isPromise() {
         return runsLibrary || failure.kind().startsWith(SimulatorRunner.EXPECTED);
     }
@@ -171,7 +171,7 @@ public final class Reducer {
         }
     }
 
-    /** The second at which a fault begins. */
+    /** Returns the second at which a fault begins. */
     private static double begins(Object fault) {
         String at = fault instanceof Map<?, ?> map ? String.valueOf(map.get("at")) : "";
         return at.endsWith("ms")
@@ -196,7 +196,7 @@ public final class Reducer {
         }
     }
 
-    /** Whatever can be left out: sections first, then what is in them. */
+    /** Removes whatever can be left out: sections first, then their contents. */
     private void less() {
         for (Path path : Paths.all(best.root())) {
             boolean stays = KEPT.contains(path.toString()) || (isPromise() && path.in("expect"));

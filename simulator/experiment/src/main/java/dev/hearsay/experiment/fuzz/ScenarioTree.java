@@ -71,12 +71,12 @@ final class ScenarioTree {
         return ((ScalarNode) node).getValue();
     }
 
-    /** The mapping at the top, to be read and changed. */
+    /** Returns the mapping at the top, to be read and changed. */
     Map<String, Object> root() {
         return root;
     }
 
-    /** A copy with a change. */
+    /** Returns a copy with a change. */
     ScenarioTree with(Consumer<Map<String, Object>> change) {
         ScenarioTree copy = new ScenarioTree(copy(root));
         change.accept(copy.root);
@@ -103,19 +103,19 @@ final class ScenarioTree {
         return value;
     }
 
-    /** The mapping behind a key; made if it is not there. */
+    /** Returns the mapping under a key, and creates it if it is missing. */
     @SuppressWarnings("unchecked")
     static Map<String, Object> section(Map<String, Object> map, String key) {
         return (Map<String, Object>) map.computeIfAbsent(key, missing -> new LinkedHashMap<>());
     }
 
-    /** The list behind a key; made if it is not there. */
+    /** Returns the list under a key, and creates it if it is missing. */
     @SuppressWarnings("unchecked")
     static List<Object> list(Map<String, Object> map, String key) {
         return (List<Object>) map.computeIfAbsent(key, missing -> new ArrayList<>());
     }
 
-    /** The file: one line for each fault and each small mapping. */
+    /** Returns the file's text, with one line for each fault and each small mapping. */
     String text() {
         DumperOptions options = new DumperOptions();
         options.setWidth(LINE_WIDTH);
@@ -140,7 +140,7 @@ final class ScenarioTree {
         return scalar((String) value);
     }
 
-    /** The top and its sections line by line; what is below, in one line. */
+    /** Returns block style for the top and its sections, and flow style below. */
     private static FlowStyle style(int depth) {
         return depth < 2 ? FlowStyle.BLOCK : FlowStyle.FLOW;
     }

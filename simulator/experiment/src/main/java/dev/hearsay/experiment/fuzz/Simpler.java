@@ -18,7 +18,7 @@ final class Simpler {
 
     private Simpler() {}
 
-    /** Simpler values than that one, the simplest first. */
+    /** Returns simpler values than that one, the simplest first. */
     static List<String> than(String text) {
         List<String> found = new ArrayList<>();
         Matcher amount = AMOUNT.matcher(text);

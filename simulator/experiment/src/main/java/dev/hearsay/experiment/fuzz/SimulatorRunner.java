@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /** Runs scenarios in the simulator: a broken invariant, an exception and a broken expectation are failures. */
 public final class SimulatorRunner implements Runner {
-    /** How the kind of a failure begins that is a broken promise. */
+    /** The prefix of a failure's kind if it is a broken promise. */
     static final String EXPECTED = "expected ";
 
     private static final Pattern MEMBER = Pattern.compile("^(n[0-9]+): ");
@@ -45,7 +45,7 @@ public final class SimulatorRunner implements Runner {
         return new Failure(kind(first), message, seconds, member.find() ? member.group(1) : "");
     }
 
-    /** The first line without numbers, nor what a record holds. */
+    /** Returns the first line without its numbers and the contents of records. */
     static String kind(String first) {
         return PARTICULARS.matcher(first).replaceFirst("").replaceAll("[0-9]+", "#");
     }

@@ -16,7 +16,7 @@ enum Tempo {
     SHORT_MEMORY(Duration.ofMinutes(30)),
     /** Default settings, and faults of up to half an hour. */
     HALF_HOUR(Duration.ofMinutes(30)),
-    /** Default settings, and faults of up to hours. The dearest. */
+    /** Default settings, and faults of up to hours. The most expensive. */
     HOURS(Duration.ofHours(4)),
     /** Timers that are sixty times slower, and faults of up to days. */
     DAYS(Duration.ofDays(2));

@@ -23,7 +23,7 @@ public record Anomaly(int members, int blocked, long blockedMillis, long wellMil
      * What happened.
      *
      * @param falsePositives how often a member was declared failed that was never blocked, by one observer each
-     * @param atHealthy those of them whose observer never was, either
+     * @param atHealthy those whose observer was never blocked either
      * @param packets sent by all during the run
      * @param bytes of UDP payload of these
      */
@@ -31,7 +31,7 @@ public record Anomaly(int members, int blocked, long blockedMillis, long wellMil
         /** Nothing has happened. */
         public static final Result NONE = new Result(0, 0, 0, 0);
 
-        /** Both together. */
+        /** Returns the sum of both. */
         public Result plus(Result other) {
             return new Result(
                     falsePositives + other.falsePositives,
@@ -41,7 +41,7 @@ public record Anomaly(int members, int blocked, long blockedMillis, long wellMil
         }
     }
 
-    /** A cluster in which everybody knows everybody. */
+    /** Starts a cluster in which all members know each other. */
     public static Simulation cluster(int members, Variant variant, long seed) {
         Simulation sim = Simulation.of(members)
                 .seed(seed)

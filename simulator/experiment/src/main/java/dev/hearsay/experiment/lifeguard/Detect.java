@@ -17,32 +17,32 @@ public final class Detect {
 
     /** How a member goes. */
     public enum Kind {
-        /** Its machine stays and says nothing: as if it stood still for ever. Silence, as in the paper. */
+        /** It stays silent, as if it were paused for ever. That is the paper's failure. */
         HUNG,
         /** Its process is killed: the machine refuses connections. */
         KILLED
     }
 
     /**
-     * Seconds, of each victim.
+     * The latencies in seconds, one for each victim.
      *
      * @param first until somebody declared it failed
      * @param full until everybody listed it as failed
      */
     public record Latencies(List<Double> first, List<Double> full) {
-        /** The median; NaN if there is none. */
+        /** Returns the median; NaN if there is none. */
         public static double median(List<Double> values) {
             List<Double> sorted = new ArrayList<>(values);
             Collections.sort(sorted);
             return sorted.isEmpty() ? Double.NaN : sorted.get(sorted.size() / 2);
         }
 
-        /** The greatest; NaN if there is none. */
+        /** Returns the greatest; NaN if there is none. */
         public static double worst(List<Double> values) {
             return values.isEmpty() ? Double.NaN : Collections.max(values);
         }
 
-        /** All of the other; the lists must be modifiable. */
+        /** Adds the other's latencies. The lists must be modifiable. */
         public void add(Latencies other) {
             first.addAll(other.first);
             full.addAll(other.full);

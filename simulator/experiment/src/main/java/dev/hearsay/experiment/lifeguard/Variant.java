@@ -19,7 +19,7 @@ public record Variant(String system, int alpha, Config config) {
     /** Hearsay as it is; see {@link #hearsay}. */
     public static final String HEARSAY = "Hearsay";
 
-    /** SWIM as Lifeguard's paper measures it: a fixed suspicion, no local health, no buddy system. */
+    /** Returns sWIM as Lifeguard's paper measures it: a fixed suspicion, no local health, no buddy system. */
     public static Variant swim(int alpha) {
         Config config = memberlist().toBuilder()
                 .suspicionMult(alpha)
@@ -31,20 +31,20 @@ public record Variant(String system, int alpha, Config config) {
         return new Variant(SWIM, alpha, config);
     }
 
-    /** Lifeguard, with the paper's beta of 6 and K of 3. */
+    /** Returns lifeguard, with the paper's beta of 6 and K of 3. */
     public static Variant lifeguard(int alpha) {
         Config config =
                 memberlist().toBuilder().suspicionMult(alpha).confirmations(3).build();
         return new Variant(LIFEGUARD, alpha, config);
     }
 
-    /** SWIM with the first third of Lifeguard: whoever misses answers probes more slowly (LHA-Probe). */
+    /** Returns SWIM with Lifeguard's first part: a member that misses answers probes more slowly (LHA-Probe). */
     public static Variant localHealthProbe(int alpha) {
         Config config = swim(alpha).config.toBuilder().healthMax(8).build();
         return new Variant("LHA-Probe", alpha, config);
     }
 
-    /** SWIM with the second: a suspicion is long until others confirm it (LHA-Suspicion). */
+    /** Returns SWIM with Lifeguard's second part: a suspicion is long until others confirm it (LHA-Suspicion). */
     public static Variant localHealthSuspicion(int alpha) {
         Config config = swim(alpha).config.toBuilder()
                 .suspicionMaxMult(6)
@@ -53,19 +53,19 @@ public record Variant(String system, int alpha, Config config) {
         return new Variant("LHA-Suspicion", alpha, config);
     }
 
-    /** SWIM with the third: the suspect is told first. */
+    /** Returns SWIM with Lifeguard's third part: the suspect is told first. */
     public static Variant buddySystem(int alpha) {
         Config config = swim(alpha).config.toBuilder().buddySystem(true).build();
         return new Variant("Buddy System", alpha, config);
     }
 
-    /** Hearsay's LAN profile. */
+    /** Returns hearsay's LAN profile. */
     public static Variant hearsay(int alpha) {
         return new Variant(
                 HEARSAY, alpha, Config.lan().toBuilder().suspicionMult(alpha).build());
     }
 
-    /** All that the experiment compares; the first is what the others are measured by. */
+    /** Returns all variants that the experiment compares. The first is the baseline. */
     public static List<Variant> all() {
         List<Variant> all = new ArrayList<>(List.of(swim(5)));
         for (int alpha = 5; alpha >= 2; alpha--) {
@@ -77,7 +77,7 @@ public record Variant(String system, int alpha, Config config) {
         return all;
     }
 
-    /** memberlist's failure detector, and nothing else that only Hearsay has. */
+    /** Returns memberlist's failure detector, and nothing else that only Hearsay has. */
     private static Config memberlist() {
         return Config.memberlist().toBuilder()
                 .guards(0)
@@ -86,7 +86,7 @@ public record Variant(String system, int alpha, Config config) {
                 .build();
     }
 
-    /** System and alpha. */
+    /** Returns system and alpha. */
     public String name() {
         return system + " " + alpha;
     }

@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The figures of a result as tables for other programs: commas, one header line, quotes where needed (RFC 4180 with single line
- * feeds). Times are seconds of virtual time, shares 0 to 1; numbers are as exact as they were measured.
+ * The metrics of a result as tables for other programs: commas, one header line, quotes where needed (RFC 4180 with
+ * single line feeds). Times are seconds of virtual time, shares 0 to 1; numbers are as exact as they were measured.
  */
 public final class Csv {
     private Csv() {}
 
-    /** Each figure: name, value, unit, what it means. */
+    /** Writes each metric: name, value, unit and meaning. */
     static void metrics(RunResult result, Appendable out) throws IOException {
         row(out, "name", "value", "unit", "meaning");
         for (Map.Entry<String, Double> figure : new TreeMap<>(result.metrics()).entrySet()) {
@@ -23,7 +23,7 @@ public final class Csv {
         }
     }
 
-    /** Each series, one line for each moment. */
+    /** Writes each series, one line for each moment. */
     static void series(RunResult result, Appendable out) throws IOException {
         row(out, "series", "unit", "seconds", "value");
         for (var entry : new TreeMap<>(result.series()).entrySet()) {
@@ -39,7 +39,7 @@ public final class Csv {
         }
     }
 
-    /** Each distribution, one line for each value. */
+    /** Writes each distribution, one line for each value. */
     static void samples(RunResult result, Appendable out) throws IOException {
         row(out, "sample", "seconds");
         for (var entry : new TreeMap<>(result.samples()).entrySet()) {
@@ -49,7 +49,10 @@ public final class Csv {
         }
     }
 
-    /** Each watched event, one line for each moment at which somebody heard it; what theory expects is empty if it is silent. */
+    /**
+     * Writes each watched event, one line for each moment at which a member heard it. The theory's column is empty if
+     * it does not apply.
+     */
     static void infections(RunResult result, Appendable out) throws IOException {
         row(out, "event", "origin", "fired", "seconds", "informed", "theory");
         for (Curve curve : result.infections()) {
@@ -71,7 +74,7 @@ public final class Csv {
         return unit == Metric.Unit.SHARE ? "share" : unit.sign();
     }
 
-    /** One line; what needs quotes gets them. */
+    /** Writes one line, with quotes where they are needed. */
     public static void row(Appendable out, Object... cells) throws IOException {
         for (int i = 0; i < cells.length; i++) {
             out.append(i == 0 ? "" : ",").append(quote(String.valueOf(cells[i])));

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The figures of a result in the order in which a person asks for them. */
+/** Orders a result's metrics for a reader. */
 final class Figures {
-    /** What one wants to know at first sight, most important first. */
+    /** The key metrics, the most important first. */
     private static final List<String> KEY = List.of(
             "agreement",
             "detection-first.p50",
@@ -29,14 +29,14 @@ final class Figures {
             "bytes-peak",
             "queue-peak");
 
-    /** The topics, each with how the names of its figures begin. What fits nowhere stands under the last. */
+    /** The topics, each with the prefixes of its metrics. A metric that fits nowhere goes under the last. */
     private static final Map<String, List<String>> TOPICS = topics();
 
     private Figures() {}
 
     /** A figure. */
     record Single(Metric metric, double value) {
-        /** With its unit. */
+        /** Formats it with its unit. */
         String shown() {
             return metric.unit().show(value);
         }
@@ -51,7 +51,7 @@ final class Figures {
      * @param columns by quantile, those that were measured
      */
     record Spread(String name, Metric.Unit unit, String meaning, Map<String, Double> columns) {
-        /** A column with its unit; a dash if it was not measured. */
+        /** Formats a column with its unit; a dash if it was not measured. */
         String shown(String quantile) {
             Double value = columns.get(quantile);
             return value == null ? "-" : unit.show(value);
@@ -71,7 +71,7 @@ final class Figures {
         return topics;
     }
 
-    /** The most important of those that were measured. */
+    /** Returns the most important of those that were measured. */
     static List<Single> key(RunResult result) {
         List<Single> key = new ArrayList<>();
         for (String name : KEY) {
@@ -83,7 +83,7 @@ final class Figures {
         return key;
     }
 
-    /** All that were measured, by topic; topics without figures are left out. */
+    /** Returns all that were measured, by topic; topics without figures are left out. */
     static List<Topic> byTopic(RunResult result) {
         Map<String, Topic> topics = new LinkedHashMap<>();
         TOPICS.keySet().forEach(title -> topics.put(title, new Topic(title, new ArrayList<>(), new ArrayList<>())));

@@ -27,24 +27,24 @@ public final class Html {
         return this;
     }
 
-    /** Text. */
+    /** Appends a text, escaped. */
     public Html text(String text) {
         out.append(escape(text));
         return this;
     }
 
-    /** An element with only text in it. */
+    /** Appends an element with only text in it. */
     public Html element(String tag, String text, String... attributes) {
         return open(tag, attributes).text(text).close(tag);
     }
 
-    /** A line feed, for those who read the source. */
+    /** Appends a line feed, for readers of the source. */
     public Html line() {
         out.append('\n');
         return this;
     }
 
-    /** A text in which nothing is markup. */
+    /** Escapes a text so that none of it is markup. */
     public static String escape(String text) {
         StringBuilder escaped = new StringBuilder(text.length() + 16);
         for (int i = 0; i < text.length(); i++) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A result as one page that needs nothing besides itself: opened from a disk or sent by mail, it asks no server for anything,
- * and its policy (CSP) forbids that, and every script but its own two. What is to be read stands in the page; scripts only draw.
+ * Writes a result as one self-contained page, which can be opened from a disk or sent by mail. Its policy (CSP) forbids
+ * all requests, and all scripts but its own two. The text is in the page itself; scripts only draw.
  */
 public final class HtmlReport {
     private HtmlReport() {}
@@ -29,7 +29,7 @@ public final class HtmlReport {
                 "page.js");
     }
 
-    /** What the script draws. */
+    /** Returns the data that the script draws. */
     private static Map<String, Object> data(RunResult result, List<Plot> plots) {
         List<Map<String, Object>> faults = result.faults().stream()
                 .filter(fault -> Double.isFinite(fault.seconds()))

@@ -63,13 +63,13 @@ public final class JsonResult {
      * Reads a result.
      *
      * @param source what to call it in an error: the name of the file
-     * @throws ResultException if it is none, or has another {@code format}
+     * @throws ResultException if it is not a result, or has another {@code format}
      * @throws IOException if it cannot be read
      */
     public static RunResult read(String source, InputStream in) throws IOException {
         try (JsonParser parser = MAPPER.createParser(in)) {
             if (parser.nextToken() != JsonToken.START_OBJECT || !FORMAT_FIELD.equals(parser.nextFieldName())) {
-                throw new ResultException(source + ": this is no result of a run: '{ \"format\"' must come first");
+                throw new ResultException(source + ": this is not the result of a run: '{ \"format\"' must come first");
             }
             if (parser.nextToken() != JsonToken.VALUE_NUMBER_INT
                     || parser.getBigIntegerValue().bitLength() > 31
@@ -78,11 +78,11 @@ public final class JsonResult {
                         + FORMAT + ": run its scenario again, or use the version that wrote it");
             }
             if (parser.nextToken() != JsonToken.FIELD_NAME) {
-                throw new ResultException(source + ": behind the format nothing follows");
+                throw new ResultException(source + ": nothing follows the format");
             }
             return MAPPER.readerFor(RunResult.class).readValue(parser);
         } catch (JacksonException e) {
-            // Which of its settings made Jackson refuse it helps nobody.
+            // Leave out which of Jackson's settings caused the refusal.
             String rule = e.getOriginalMessage().replaceAll(" \\(index [0-9]+\\); .*", "");
             throw new ResultException(source + place(e) + ": " + rule);
         }

@@ -59,7 +59,7 @@ public final class Page {
         parts.put("style", style);
         parts.put("sections", sections);
         parts.put("header", header);
-        // Within a script element a browser looks for its end, and for a comment, in texts too.
+        // Inside a script element, a browser finds the end tag and comments even within strings.
         parts.put("data", JSON.writeValueAsString(data).replace("<", "\\u003c").replace(">", "\\u003e"));
         parts.put("license", webJar("LICENSE").strip());
         parts.put("d3", d3);
@@ -79,7 +79,7 @@ public final class Page {
         out.append(page, end, page.length());
     }
 
-    /** How a policy names a script or a style: only these very bytes are run. */
+    /** Returns the hash by which a policy allows exactly this script or style. */
     private static String hash(String text) {
         try {
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));

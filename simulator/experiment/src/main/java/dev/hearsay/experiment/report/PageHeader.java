@@ -15,7 +15,7 @@ final class PageHeader {
         this.result = result;
     }
 
-    /** What was run, and whether it came out as expected. */
+    /** Returns the header's HTML. */
     String write() {
         Html top = new Html();
         top.open("header", "class", "top").open("div");
@@ -49,7 +49,7 @@ final class PageHeader {
         return top.close("nav").close("div").close("header").toString();
     }
 
-    /** What the scenario says of itself. */
+    /** Returns the scenario's own description. */
     private String about() {
         try {
             return ScenarioFile.read(result.scenario(), result.text()).about();
@@ -73,7 +73,7 @@ final class PageHeader {
         top.open("div").element("dt", name).element("dd", value, "class", kind).close("div");
     }
 
-    /** By what a link in the header finds the section of that title. */
+    /** Returns the anchor of the section with that title. */
     static String id(String title) {
         return title.toLowerCase(Locale.ROOT).replace(' ', '-');
     }

@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** The parts of the page that are read, below its header: what came of the run, and where plots will stand. */
+/** The sections of the page below its header: the results, and the places for plots. */
 final class PageSections {
     /** Most entries of a story or of a list of faults that the page shows; all are in the JSON. */
-    private static final int MOST_LINES = 2_000;
+    private static final int MAX_LINES = 2_000;
 
-    /** From so many rows on a table scrolls in a box of its own. */
+    /** A table with this many rows scrolls in a box of its own. */
     private static final int LONG = 14;
 
     private final RunResult result;
@@ -38,14 +38,14 @@ final class PageSections {
         series = Plots.series(result);
     }
 
-    /** What is to be drawn into the figures. */
+    /** Returns the plots to draw. */
     List<Plot> plots() {
         List<Plot> all = new ArrayList<>(infections);
         List.of(news, detection, state, series).forEach(all::addAll);
         return all;
     }
 
-    /** All below the header. */
+    /** Returns the HTML below the header. */
     String sections() {
         violation();
         verdicts();
@@ -59,7 +59,7 @@ final class PageSections {
         section(
                 "Failures",
                 "How failures were detected",
-                "From the end of a process until the first member tells it failed, and until all others do.");
+                "From the end of a process until the first member reports it as failed, and until all others do.");
         plots(detection, noDetections());
         html.close("section").line();
         section("State", "Shared state", "From a write until others can read it.");
@@ -134,7 +134,7 @@ final class PageSections {
         html.close("section").line();
     }
 
-    /** The head of a table: titles, each followed by its class. */
+    /** Writes a table's head from titles, each followed by its class. */
     private void head(String... columns) {
         html.open("thead").open("tr");
         for (int i = 0; i < columns.length; i += 2) {
@@ -167,7 +167,7 @@ final class PageSections {
         html.close("section").line();
     }
 
-    /** What was expected of a figure, if anything was. */
+    /** Writes what was expected of a metric, if anything. */
     private void expected(String name) {
         for (Verdict verdict : result.verdicts()) {
             if (verdict.expectation().startsWith(name + ":")) {
@@ -193,7 +193,7 @@ final class PageSections {
             head("No.", "number narrow", "At", "number narrow", "What", "");
             html.open("tbody");
             int number = 0;
-            for (Incident fault : result.faults().subList(0, Math.min(all, MOST_LINES))) {
+            for (Incident fault : result.faults().subList(0, Math.min(all, MAX_LINES))) {
                 number++;
                 html.open("tr").element("td", String.valueOf(number), "class", "number");
                 html.element("td", moment(fault.seconds()), "class", "number");
@@ -205,14 +205,14 @@ final class PageSections {
         html.close("section").line();
     }
 
-    /** A moment of virtual time, to the millisecond: what follows in the same second has another one. */
+    /** Formats a virtual time to the millisecond, to tell events within a second apart. */
     private static String moment(double seconds) {
         return String.format(Locale.ROOT, "%.3f s", seconds);
     }
 
     private void leftOut(int all) {
-        if (all > MOST_LINES) {
-            html.element("p", (all - MOST_LINES) + " more are in result.json.", "class", "lead");
+        if (all > MAX_LINES) {
+            html.element("p", (all - MAX_LINES) + " more are in result.json.", "class", "lead");
         }
     }
 
@@ -238,7 +238,7 @@ final class PageSections {
         html.close("div").line();
     }
 
-    /** What a plot's lines mean. */
+    /** Writes what a plot's lines mean. */
     private void caption(Plot plot) {
         if (plot.logarithmic()) {
             html.element("p", "The axis of time is logarithmic, as a few values lie far beyond the others.");
@@ -296,7 +296,7 @@ final class PageSections {
 
     private String noDetections() {
         return figure("undetected") > 0
-                ? "Members ended, but nobody told them failed within the run."
+                ? "Members ended, but nobody reported them as failed within the run."
                 : "No process ended during the run, so that there was nothing to detect.";
     }
 
@@ -310,7 +310,7 @@ final class PageSections {
         return result.metrics().getOrDefault(name, 0.0);
     }
 
-    /** What the watched member went through, and between it, set off, what the scenario did. */
+    /** Writes the watched member's story, with the scenario's actions set off in between. */
     private void story() {
         section("Story", "The story of " + (result.watched().isEmpty() ? "one member" : result.watched()), "");
         if (result.story().isEmpty()) {
@@ -325,7 +325,7 @@ final class PageSections {
             all.sort(Comparator.comparingDouble(each -> each.getKey().seconds()));
             html.open("div", "class", all.size() > 2 * LONG ? "card scroll tall" : "card")
                     .open("ol", "class", "story");
-            for (Map.Entry<Incident, Boolean> each : all.subList(0, Math.min(all.size(), MOST_LINES))) {
+            for (Map.Entry<Incident, Boolean> each : all.subList(0, Math.min(all.size(), MAX_LINES))) {
                 html.open("li", "class", each.getValue() ? "fault" : "");
                 html.element("time", moment(each.getKey().seconds()));
                 html.open("span", "class", "rail").close("span");
@@ -410,7 +410,7 @@ final class PageSections {
         html.close("section").line();
     }
 
-    /** Lines of what was expected have the colour of their verdict. */
+    /** Returns the class that colours an expectation's line by its verdict. */
     private String verdict(int line) {
         List<Verdict> here = result.verdicts().stream()
                 .filter(verdict -> lines.of(verdict) == line)

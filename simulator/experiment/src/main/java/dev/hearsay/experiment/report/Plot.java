@@ -26,8 +26,11 @@ record Plot(
         double top,
         boolean logarithmic,
         List<Line> lines) {
-    /** Most points of a line. Of more, the least and the greatest of each stretch are kept, as no screen has more columns. */
-    static final int MOST_POINTS = 2_000;
+    /**
+     * Most points of a line. Longer lines keep the least and the greatest of each stretch, as no screen has more
+     * columns.
+     */
+    static final int MAX_POINTS = 2_000;
 
     /**
      * One line.

@@ -17,16 +17,18 @@ import java.util.TreeMap;
 /** Chooses what of a result is drawn, and thins it to what a screen can show. */
 final class Plots {
     /** Points of a distribution: more than pixels, of which the last hundredth gets its own. */
-    private static final int MOST_RANKS = 500;
+    private static final int MAX_RANKS = 500;
 
-    /** From so many times the median on, the largest value asks for a logarithmic axis. */
+    /** The axis is logarithmic if the largest value is this many times the median. */
     private static final double FAR = 12;
 
     /** A share is drawn after what it is a share of. */
     private static final List<Unit> UNITS =
             List.of(Unit.COUNT, Unit.SECONDS, Unit.BYTES_PER_SECOND, Unit.PER_SECOND, Unit.SHARE);
 
-    /** What is drawn first and how it is called, by the first word of the name of a series; others are called by that word. */
+    /**
+     * The order and titles of the plots, by the first word of a series' name. Other plots use that word as their title.
+     */
     private static final Map<String, String> TITLES = titles();
 
     private Plots() {}
@@ -43,7 +45,7 @@ final class Plots {
         return titles;
     }
 
-    /** How far each watched event had spread. */
+    /** Plots how far each watched event had spread. */
     static List<Plot> infections(RunResult result) {
         List<Plot.Line> lines = new ArrayList<>();
         TreeMap<Double, Double> theory = new TreeMap<>();
@@ -60,7 +62,7 @@ final class Plots {
             }
         }
         if (!theory.isEmpty()) {
-            // It depends on the scenario and the time alone: what each event has of it are points of one curve.
+            // Theory depends only on the scenario and the time, so all events' points lie on one curve.
             List<Double> times = List.copyOf(theory.keySet());
             lines.add(new Plot.Line(
                     "expected of push in rounds",
@@ -84,7 +86,7 @@ final class Plots {
                         lines));
     }
 
-    /** The distributions whose names begin so, in one plot; none if there is no value. */
+    /** Plots the distributions with that prefix together; no plot if there is no value. */
     static List<Plot> distributions(RunResult result, String prefix, String title) {
         List<Plot.Line> lines = new ArrayList<>();
         result.samples().entrySet().stream()
@@ -108,7 +110,7 @@ final class Plots {
                         lines));
     }
 
-    /** Whether the slowest values would press all others against the axis. */
+    /** Returns whether the slowest values would press all others against the axis. */
     private static boolean spreadsFar(RunResult result, List<Plot.Line> lines) {
         return lines.stream().allMatch(line -> line.x().get(0) > 0)
                 && lines.stream().anyMatch(line -> {
@@ -124,9 +126,9 @@ final class Plots {
         x.add(samples.values().get(0));
         y.add(0.0);
         int last = 0;
-        for (int i = 1; i <= MOST_RANKS; i++) {
+        for (int i = 1; i <= MAX_RANKS; i++) {
             // The second half of the points is for the slowest tenth: that is where one looks.
-            double share = i <= MOST_RANKS / 2 ? 1.8 * i / MOST_RANKS : 0.8 + 0.2 * i / MOST_RANKS;
+            double share = i <= MAX_RANKS / 2 ? 1.8 * i / MAX_RANKS : 0.8 + 0.2 * i / MAX_RANKS;
             int rank = (int) Math.ceil(share * size);
             if (rank > last) {
                 last = rank;
@@ -137,7 +139,7 @@ final class Plots {
         return new Plot.Line(name, "", false, true, finite(x), finite(y));
     }
 
-    /** All series, those of one unit whose names begin with the same word in one plot. */
+    /** Plots all series. Those with the same unit and first word share a plot. */
     static List<Plot> series(RunResult result) {
         Map<String, List<Map.Entry<String, Series>>> groups = new LinkedHashMap<>();
         TITLES.keySet().forEach(word -> groups.put(word, new ArrayList<>()));
@@ -187,7 +189,7 @@ final class Plots {
         List<Double> x = new ArrayList<>();
         List<Double> y = new ArrayList<>();
         int size = series.times().size();
-        int stretch = size <= Plot.MOST_POINTS ? 1 : (int) Math.ceil(2.0 * size / Plot.MOST_POINTS);
+        int stretch = size <= Plot.MAX_POINTS ? 1 : (int) Math.ceil(2.0 * size / Plot.MAX_POINTS);
         for (int from = 0; from < size; from += stretch) {
             List<Double> values = series.values().subList(from, Math.min(size, from + stretch));
             int least = from + extreme(values, -1);
@@ -200,7 +202,10 @@ final class Plots {
         return new Plot.Line(name, series.meaning(), false, series.unit() == Unit.COUNT, finite(x), finite(y));
     }
 
-    /** Where the greatest finite value stands, or the least if the sign is negative; at the first if none is finite. */
+    /**
+     * Returns the index of the greatest finite value, or of the least if the sign is negative; the first index if none
+     * is finite.
+     */
     private static int extreme(List<Double> values, int sign) {
         int found = 0;
         for (int i = 1; i < values.size(); i++) {
@@ -212,7 +217,7 @@ final class Plots {
         return found;
     }
 
-    /** JSON knows no infinity and no NaN; a line has a gap there. */
+    /** Replaces infinity and NaN, which JSON lacks, by gaps in the line. */
     private static List<Double> finite(List<Double> values) {
         List<Double> finite = new ArrayList<>(values.size());
         for (Double value : values) {

@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A folder with everything about one run. What is written again replaces what an earlier run wrote; a folder in which somebody
- * keeps other things is refused.
+ * A folder with everything about one run. Writing replaces an earlier run's files. A folder that has other files is
+ * refused.
  */
 public final class ResultFolder {
     /** The result, as {@link JsonResult} reads it. */
@@ -29,7 +29,7 @@ public final class ResultFolder {
     /** The page for people. */
     public static final String REPORT = "report.html";
 
-    /** A file is written under another name first, so that an interrupted run leaves no half of one. */
+    /** A file is written under another name first, so that an interrupted run leaves no partial file. */
     private static final String UNFINISHED = ".part";
 
     private static final Map<String, Content> FILES = files();
@@ -68,15 +68,15 @@ public final class ResultFolder {
         };
     }
 
-    /** The names of the files, the one for people first. */
+    /** Returns the names of the files, the one for people first. */
     public static List<String> names() {
         return List.copyOf(FILES.keySet());
     }
 
     /**
-     * A folder for a result, to be asked for before the run. It is made if it does not exist.
+     * Prepares a folder for a result, and creates it if needed. Call it before the run.
      *
-     * @throws ResultException if it is no folder, or there is something in it that no run wrote
+     * @throws ResultException if it is not a folder, or there is something in it that no run wrote
      * @throws IOException if it cannot be made, read or written
      */
     public static ResultFolder at(Path folder) throws IOException {

@@ -16,7 +16,7 @@ final class ScenarioLines {
         return lines;
     }
 
-    /** Where the expectation stands in this text, from 1; 0 if it is not found. */
+    /** Returns where the expectation stands in this text, from 1; 0 if it is not found. */
     int of(Verdict verdict) {
         String name = verdict.expectation().split(":", 2)[0] + ":";
         int told = verdict.line();

@@ -21,12 +21,12 @@ public final class StableJson {
 
     private StableJson() {}
 
-    /** An empty object. */
+    /** Returns an empty object. */
     public static ObjectNode object() {
         return MAPPER.createObjectNode();
     }
 
-    /** In one line, without its end. */
+    /** Formats a tree in one line, without a line end. */
     public static String line(JsonNode tree) {
         try {
             return MAPPER.writeValueAsString(tree);
@@ -35,7 +35,7 @@ public final class StableJson {
         }
     }
 
-    /** Indented, and with an end of its last line. */
+    /** Formats a tree with indentation and a final line end. */
     public static String pretty(JsonNode tree) {
         // Not the platform's line ends.
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
@@ -46,7 +46,7 @@ public final class StableJson {
         }
     }
 
-    /** A number as JSON has it, for files that are not JSON. */
+    /** Formats a number as JSON does, for files that are not JSON. */
     public static String number(double value) {
         String text = NumberOutput.toString(value, true);
         return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;

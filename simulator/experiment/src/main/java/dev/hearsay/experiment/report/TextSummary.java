@@ -31,7 +31,7 @@ public final class TextSummary {
     }
 
     /**
-     * The lines.
+     * Returns the summary's lines.
      *
      * @param colours whether they go to a terminal that shows colours
      */
@@ -81,7 +81,7 @@ public final class TextSummary {
         }
     }
 
-    /** The first watched event: how many had heard of it, beside theory. */
+    /** Draws how many members had heard of the first watched event, beside the theory. */
     private void curve() {
         if (result.infections().isEmpty()
                 || result.infections().get(0).seconds().isEmpty()) {

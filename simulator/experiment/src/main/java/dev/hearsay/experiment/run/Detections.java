@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 
-/** Who is gone, and how long the others take to tell it. */
+/** Measures how long the other members take to report a member that is gone. */
 final class Detections {
     private final GroundTruth truth;
     private final BiPredicate<Integer, Integer> believesAlive;
@@ -16,7 +16,7 @@ final class Detections {
     private final List<Double> first = new ArrayList<>();
     private final List<Double> all = new ArrayList<>();
 
-    /** One whose process has ended. */
+    /** A member whose process has ended. */
     private static final class Gone {
         private final long at;
         private final BitSet told = new BitSet();
@@ -29,23 +29,19 @@ final class Detections {
         }
     }
 
-    /**
-     * So many members.
-     *
-     * @param believesAlive whether the first one still takes the second for live
-     */
+    /** @param believesAlive whether the first member still takes the second for live */
     Detections(int members, GroundTruth truth, BiPredicate<Integer, Integer> believesAlive) {
         this.members = members;
         this.truth = truth;
         this.believesAlive = believesAlive;
     }
 
-    /** A process has ended without a word. */
+    /** Notes that a process has ended without a farewell. */
     void gone(int member, long now) {
         gone.put(member, new Gone(now));
     }
 
-    /** Another one begins there: whoever has not noticed, does not any more. */
+    /** Notes that a new process has started there, which ends the measurement. */
     void back(int member) {
         gone.remove(member);
     }
@@ -54,7 +50,7 @@ final class Detections {
         return gone.containsKey(member);
     }
 
-    /** A member tells another failed. */
+    /** Notes that a member reports another as failed. */
     void failed(int observer, int subject, long now) {
         Gone victim = gone.get(subject);
         if (victim == null) {
@@ -87,7 +83,10 @@ final class Detections {
         return true;
     }
 
-    /** How many are gone for longer than the longest suspicion, and not known to be to all that are well. */
+    /**
+     * Returns how many members have been gone for longer than the longest suspicion, without all healthy members
+     * knowing it.
+     */
     int undetected(long now) {
         return (int) gone.values().stream()
                 .filter(victim -> !victim.complete && now - victim.at > truth.grace())

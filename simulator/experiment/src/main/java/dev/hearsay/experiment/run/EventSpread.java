@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /** The user events of a run: who fired them, and when each member heard. */
 final class EventSpread extends Spread<EventSpread.Fired> {
     private static final String PREFIX = "load-";
-    private static final int MOST_POINTS = 200;
+    private static final int MAX_POINTS = 200;
 
     private final Expected expected;
     private final Map<Integer, Fired> open = new TreeMap<>();
@@ -20,7 +20,7 @@ final class EventSpread extends Spread<EventSpread.Fired> {
     private int fired;
     private long copies;
 
-    /** How many members theory expects to have heard, so many nanoseconds after an event was fired. */
+    /** How many members theory expects to have heard, a given time after an event was fired. */
     @FunctionalInterface
     interface Expected {
         double informed(long nanos);
@@ -42,7 +42,7 @@ final class EventSpread extends Spread<EventSpread.Fired> {
         this.expected = expected;
     }
 
-    /** A member is about to fire an event; returns its name. */
+    /** Notes that a member is about to fire an event, and returns the event's name. */
     String fires(int origin, long now) {
         Fired next = new Fired(fired++, origin, now);
         open.put(next.number, next);
@@ -50,15 +50,15 @@ final class EventSpread extends Spread<EventSpread.Fired> {
         return PREFIX + next.number;
     }
 
-    /** What an event carries. */
+    /** Returns an event's payload. */
     static Bytes payload(int bytes) {
         return Bytes.of(new byte[bytes]);
     }
 
-    /** A member has heard an event. */
+    /** Notes that a member has heard an event. */
     void heard(int member, Event.UserEvent event, long now) {
         Fired about = event.name().startsWith(PREFIX) ? open.get(number(event.name())) : null;
-        if (about != null && reach(about, member, now) && about.number < Infection.MOST_CURVES) {
+        if (about != null && reach(about, member, now) && about.number < Infection.MAX_CURVES) {
             about.times.add((now - about.at) / 1e9);
         }
     }
@@ -67,7 +67,7 @@ final class EventSpread extends Spread<EventSpread.Fired> {
         return Integer.parseInt(name.substring(PREFIX.length()));
     }
 
-    /** A member sends a packet. */
+    /** Counts the copies of events in a packet. */
     void sent(Message message) {
         if (message instanceof Message.UserEvent event) {
             copies += event.name().startsWith(PREFIX) ? 1 : 0;
@@ -79,18 +79,18 @@ final class EventSpread extends Spread<EventSpread.Fired> {
     @Override
     void closed(Fired about) {
         open.remove(about.number);
-        if (about.number < Infection.MOST_CURVES) {
+        if (about.number < Infection.MAX_CURVES) {
             curves.add(curve(about));
         }
     }
 
-    /** So few points that a page can draw them: the first, the last, and evenly many between. */
+    /** Thins an event's curve for drawing: the first point, the last, and evenly spaced ones between. */
     private Curve curve(Fired about) {
         List<Double> seconds = new ArrayList<>();
         List<Integer> informed = new ArrayList<>();
         List<Double> theory = new ArrayList<>();
         int size = about.times.size();
-        int points = Math.min(size, MOST_POINTS);
+        int points = Math.min(size, MAX_POINTS);
         for (int i = 1; i <= points; i++) {
             int count = (int) ((long) i * size / points);
             double time = about.times.get(count - 1);

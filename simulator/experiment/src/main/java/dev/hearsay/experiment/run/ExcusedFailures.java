@@ -5,33 +5,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Members that were told failed while they ran, but were not well: whoever told it is excused, and the result says why. */
+/**
+ * Running members that were reported as failed while they were not healthy. Such reports are excused, and the result
+ * says why.
+ */
 final class ExcusedFailures {
-    /** So many members are named; of the others the number is told. */
-    static final int MOST_NAMED = 5;
+    /** This many members are named, and the rest only counted. */
+    static final int MAX_NAMED = 5;
 
     private final Map<Integer, String> reasons = new TreeMap<>();
     private long times;
 
-    /** Somebody told that member failed. */
+    /** Counts a report that this member has failed. */
     void add(int member, String why) {
         reasons.putIfAbsent(member, why);
         times++;
     }
 
-    /** How often anybody told any of them failed. */
+    /** Returns how often any of them was reported as failed. */
     long times() {
         return times;
     }
 
-    /** For a person, behind a number: {@code , and 99 excused: n7 (stood still)}. Empty if there are none. */
+    /** Returns a suffix for a number, such as {@code , and 99 excused: n7 (stood still)}; empty if there are none. */
     String text() {
         if (reasons.isEmpty()) {
             return "";
         }
         List<String> named = new ArrayList<>();
         reasons.forEach((member, why) -> {
-            if (named.size() < MOST_NAMED) {
+            if (named.size() < MAX_NAMED) {
                 named.add("n" + member + " (" + why + ")");
             }
         });

@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 
-/** Does what the faults of a scenario say, and undoes it. */
+/** Applies a scenario's faults, and undoes them. */
 final class FaultInjector {
     private static final BitSet NOBODY = new BitSet();
     private static final double MINUTE_NANOS = 60e9;
@@ -48,7 +48,7 @@ final class FaultInjector {
         List<Fault> faults = cluster.scenario.faults();
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
-            // Each fault has random numbers of its own: to change one leaves the others as they are.
+            // Each fault has its own random numbers, so that changing one leaves the others as they are.
             Prng random = new Prng(Prng.mix(seed ^ Prng.mix(i + 1L)));
             Injection injection = injection(fault.action(), random);
             for (int time = 0; time < fault.when().times(); time++) {
@@ -183,7 +183,7 @@ final class FaultInjector {
         cluster.library().fixture.setClock(member, clockErrors.merge(member, by, Duration::plus));
     }
 
-    /** A fault above the protocol: it excuses no verdict about a member. */
+    /** Returns a fault above the protocol, which excuses no verdict about a member. */
     private Injection onApplications(BitSet who, Kind kind, IntConsumer begin, IntConsumer end) {
         return until -> {
             who.stream().forEach(begin);
@@ -237,7 +237,7 @@ final class FaultInjector {
         throw new IllegalStateException("nobody knows how to do " + action);
     }
 
-    /** Something that has no end of its own, or that ends by itself. */
+    /** Returns a fault that has no end, or that ends by itself. */
     private static Injection once(LongConsumer action) {
         return until -> {
             action.accept(until);
@@ -249,7 +249,7 @@ final class FaultInjector {
         return () -> cluster.start(victims, false);
     }
 
-    /** Something that begins on each of these machines, and ends on each. */
+    /** Returns a fault that begins and ends on each of these machines. */
     private Injection onEach(BitSet who, Kind kind, String what, IntConsumer begin, IntConsumer end) {
         return until -> {
             who.stream().forEach(begin);
@@ -257,7 +257,9 @@ final class FaultInjector {
         };
     }
 
-    /** From now on something is wrong with these, for which {@code what} stands in the result; the action ends it. */
+    /**
+     * Marks these members as faulty, with {@code what} as the reason in the result. The returned action ends the fault.
+     */
     private Runnable touching(BitSet members, Kind kind, String what, Consumer<BitSet> end) {
         cluster.truth.touch(members, what);
         Runnable over = cluster.processes.disturb(kind, members);
@@ -305,7 +307,7 @@ final class FaultInjector {
         }
     }
 
-    /** Has a process stand still now and then, at moments of its own. */
+    /** Pauses a process now and then, at random moments. */
     private void pauseLater(Fault.Pauses pauses, int member, Prng random, long until) {
         long at = cluster.now() + exponential((double) pauses.every().toNanos(), random);
         if (at < until) {
@@ -332,19 +334,22 @@ final class FaultInjector {
         });
     }
 
-    /** Evenly distributed above 0, up to 1; the same on every JVM. */
+    /** Draws uniformly from above 0 up to 1, the same on every JVM. */
     private static double even(Prng random) {
         return ((random.nextInt() >>> 1) + 1) * 0x1p-31;
     }
 
-    /** The time to the next of events that are independent of each other, with that mean. */
+    /** Draws from the exponential distribution with that mean. */
     private static long exponential(double mean, Prng random) {
         return (long) (-StrictMath.log(even(random)) * mean);
     }
 
     // ---- the network between all
 
-    /** The network as the scenario has it, with all changes that hold now, in the order in which they began. */
+    /**
+     * Adds a change to the network. The active changes apply to the scenario's network in the order in which they
+     * began.
+     */
     private Runnable changeNetwork(Change change) {
         networkChanges.add(change);
         applyNetwork();

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.BitSet;
 
 /**
- * Which members are well: up, with no fault on them, and the last one over for as long as the longest suspicion lasts. Who tells one of
- * these failed is wrong; who tells of another that runs may only be late, and has an {@link #excuse}.
+ * Tracks which members are well: up, without a fault, and with the last fault over for as long as the longest
+ * suspicion. Reporting such a member as failed is wrong. A report about another running member may only be late, and
+ * has an {@link #excuse}.
  */
 final class GroundTruth {
     private static final long NEVER = Long.MIN_VALUE;
@@ -28,7 +29,7 @@ final class GroundTruth {
         grace = grace(config, members);
     }
 
-    /** How long the longest suspicion among so many lasts, in nanoseconds. */
+    /** Returns how long the longest suspicion among that many members lasts, in nanoseconds. */
     static long grace(Config config, int members) {
         int digits = Integer.toString(members).length();
         return config.protocolPeriodNanos() * config.suspicionMult() * config.suspicionMaxMult() * digits;
@@ -39,7 +40,7 @@ final class GroundTruth {
     }
 
     /**
-     * A fault begins that concerns these.
+     * Notes that a fault begins on these members.
      *
      * @param what it did, as one says of a member: "stood still"
      */
@@ -50,7 +51,7 @@ final class GroundTruth {
         });
     }
 
-    /** It is over. */
+    /** Notes that a fault is over. */
     void release(BitSet members, long now) {
         members.stream().forEach(member -> {
             faults[member]--;
@@ -58,12 +59,12 @@ final class GroundTruth {
         });
     }
 
-    /** Its process has ended. */
+    /** Notes that a member's process has ended. */
     void down(int member) {
         startedAt[member] = DOWN;
     }
 
-    /** A process begins there. */
+    /** Notes that a member's process has started. */
     void up(int member, long now) {
         startedAt[member] = now;
         lastOver[member] = now;
@@ -74,7 +75,7 @@ final class GroundTruth {
         return startedAt[member] != DOWN;
     }
 
-    /** Whether its process has run since that moment. */
+    /** Returns whether its process has run since that moment. */
     boolean upSince(int member, long moment) {
         return startedAt[member] <= moment;
     }
@@ -83,7 +84,7 @@ final class GroundTruth {
         return isUp(member) && faults[member] == 0 && (lastOver[member] == NEVER || now - lastOver[member] > grace);
     }
 
-    /** Why whoever tells a member failed that runs, but is not well, is excused: what the last fault did to it. */
+    /** Returns what the last fault did to a member, which excuses reporting it as failed. */
     String excuse(int member) {
         return lastFault[member];
     }

@@ -4,8 +4,8 @@ import java.util.List;
 
 /** How news spreads over time, measured and expected. */
 public final class Infection {
-    /** Most curves that a result keeps: of the first user events. */
-    public static final int MOST_CURVES = 5;
+    /** How many curves a result keeps, for the first user events. */
+    public static final int MAX_CURVES = 5;
 
     private Infection() {}
 

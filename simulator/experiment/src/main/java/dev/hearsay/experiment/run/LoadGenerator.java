@@ -47,7 +47,7 @@ final class LoadGenerator {
         }
     }
 
-    /** One of these that runs; if none does, nothing happens. */
+    /** Runs the action on one of these members that is running, if any is. */
     private void someone(int[] from, Prng random, IntConsumer action) {
         int first = random.below(from.length);
         for (int i = 0; i < from.length; i++) {

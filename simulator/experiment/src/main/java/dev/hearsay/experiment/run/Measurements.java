@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What a run has found, while it is put together. */
+/** Collects a run's measurements. */
 final class Measurements {
     private final Map<String, Double> metrics = new TreeMap<>();
     private final Map<String, Samples> samples = new TreeMap<>();
     private final List<Curve> curves = new ArrayList<>();
 
-    /** A figure. Its name must be in the table. */
+    /** Adds a metric, whose name must be in the table. */
     void put(String name, double value) {
         if (Metric.find(name) == null) {
             throw new IllegalStateException("there is no metric '" + name + "': put it into Metric");
@@ -20,7 +20,7 @@ final class Measurements {
         metrics.put(name, value);
     }
 
-    /** A distribution, and its figures; nothing if there are no values. */
+    /** Adds a distribution and its quantiles, unless it has no values. */
     void spread(String name, Samples values) {
         if (values.size() > 0) {
             samples.put(name, values);

@@ -7,19 +7,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What one member goes through: what it tells its application of the others, and what the others tell of it. */
+/** One member's story: what it reports about the others, and what they report about it. */
 final class MemberStory {
-    /** Most lines; then the story says that it goes on. */
-    static final int MOST = 2_000;
+    /** Most lines. The story then says that it was cut. */
+    static final int MAX_LINES = 2_000;
 
-    /** What several members tell within this time is one line. */
+    /** Equal reports of several members within this time become one line. */
     private static final long SAME_NANOS = 10_000_000_000L;
 
     private final String watched;
     private final List<Line> lines = new ArrayList<>();
     private final Map<String, Line> told = new HashMap<>();
 
-    /** Something that was told, perhaps by several. */
+    /** A report, perhaps by several members. */
     private static final class Line {
         private final long at;
         private final String text;
@@ -41,7 +41,7 @@ final class MemberStory {
         this.watched = watched;
     }
 
-    /** A member tells its application something. */
+    /** Takes a member's event. */
     void on(String teller, Event event, long now) {
         if (teller.equals(watched)) {
             text(event).ifPresent(text -> add(now, text));
@@ -51,7 +51,7 @@ final class MemberStory {
         }
     }
 
-    /** Others tell the same of the watched member, soon one after the other. */
+    /** Adds another member's report about the watched one, or counts it with an equal recent one. */
     private void others(long now, String text) {
         Line before = told.get(text);
         if (before == null || now - before.at > SAME_NANOS) {
@@ -63,16 +63,16 @@ final class MemberStory {
         }
     }
 
-    /** The scenario does something to the member, or it tells something of another. */
+    /** Adds a line for an action of the scenario, or for the member's own report. */
     void add(long now, String text) {
         add(new Line(now, text, 0));
     }
 
     private void add(Line line) {
-        if (lines.size() < MOST) {
+        if (lines.size() < MAX_LINES) {
             lines.add(line);
-        } else if (lines.size() == MOST) {
-            lines.add(new Line(line.at, "and more: only the first " + MOST + " lines are kept", 0));
+        } else if (lines.size() == MAX_LINES) {
+            lines.add(new Line(line.at, "and more: only the first " + MAX_LINES + " lines are kept", 0));
         }
     }
 
@@ -80,7 +80,7 @@ final class MemberStory {
         return lines.stream().map(Line::incident).toList();
     }
 
-    /** An event in a few words; nothing for those that come all the time. */
+    /** Describes an event in a few words; empty for routine events. */
     private static Optional<String> text(Event event) {
         if (event instanceof Event.MemberSuspected suspected) {
             return Optional.of(suspected.member().name() + " is suspected by " + suspected.accuser());

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A figure that a run measures. The table of all of them is {@link #ALL}; scenario files name them in {@code expect}, results
- * hold them by name.
+ * A quantity that a run measures. The table of all of them is {@link #ALL}; scenario files name them in {@code expect},
+ * results hold them by name.
  *
  * @param name as scenario files and results have it: lower case, with hyphens; the part after a dot is a quantile
  * @param unit what it is counted in
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Metric(String name, Unit unit, Better better, String meaning) {
 
-    /** What a figure is counted in. */
+    /** The unit of a metric. */
     public enum Unit {
         /** Seconds of virtual time. */
         SECONDS("s"),
@@ -37,12 +37,12 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
             this.sign = sign;
         }
 
-        /** What stands behind the number; empty for a plain count. */
+        /** Returns the sign after the number; empty for a plain count. */
         public String sign() {
             return sign;
         }
 
-        /** A value of this unit as a person reads it, with as many digits as tell something. */
+        /** Formats a value for people, with only the digits that matter. */
         public String show(double value) {
             return switch (this) {
                 case SHARE -> digits(value * 100) + " %";
@@ -62,7 +62,7 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
         }
     }
 
-    /** Which direction of a figure is the good one. */
+    /** Which direction of a metric is the good one. */
     public enum Better {
         /** Less is better. */
         LOWER,
@@ -72,18 +72,21 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
         NEITHER
     }
 
-    /** What a distribution is told by: the mean, the median, the 99th percentile, the largest. */
+    /** The statistics of a distribution: the mean, the median, the 99th percentile and the maximum. */
     public static final List<String> QUANTILES = List.of("mean", "p50", "p99", "max");
 
     /** Every metric there is, by name. */
     public static final Map<String, Metric> ALL = all();
 
-    /** The metric of that name; null if there is none. */
+    /** Returns the metric of that name; null if there is none. */
     public static @Nullable Metric find(String name) {
         return ALL.get(name);
     }
 
-    /** The metric of that name; a plain number without a meaning if a newer release measured something that this one does not know. */
+    /**
+     * Returns the metric of that name; a plain number without a meaning if a newer release measured something that this
+     * one does not know.
+     */
     public static Metric named(String name) {
         Metric known = find(name);
         return known == null ? new Metric(name, Unit.COUNT, Better.NEITHER, "") : known;

@@ -23,7 +23,9 @@ final class Operations {
         this.cluster = cluster;
     }
 
-    /** Restarts the group at that place of the order, then those behind it. A group that is down at the end still starts. */
+    /**
+     * Restarts the group at that place of the order, then the later ones. A group that is down at the end still starts.
+     */
     void roll(Fault.RollingRestart rolling, int[] order, int place, long until) {
         if (place >= order.length || cluster.now() >= until) {
             return;
@@ -35,7 +37,7 @@ final class Operations {
         cluster.stop(group, rolling.leave());
         after(rolling.down(), () -> {
             if (rolling.leave() && cluster.scenario.deployment().isEmpty()) {
-                // Whoever is not done with its goodbye yet is killed, as an impatient supervisor does.
+                // A process that has not finished leaving is killed, as by an impatient supervisor.
                 cluster.kill(group, false);
             }
             start(group, rolling.replace());

@@ -8,7 +8,7 @@ import java.util.BitSet;
 interface Processes {
     Simulation simulation();
 
-    /** Has the processes that are there at time 0 begin their work. */
+    /** Starts the work of the processes that exist at time 0. */
     void begin();
 
     /** Schedules an action of the scenario for that moment, in virtual nanoseconds. */
@@ -20,7 +20,7 @@ interface Processes {
     /** Kills a process, or takes the power from its machine. */
     void kill(int member, boolean power);
 
-    /** Has a process leave and exit. */
+    /** Makes a process leave and exit. */
     void leave(int member);
 
     /** Starts a process on a machine that has none. */

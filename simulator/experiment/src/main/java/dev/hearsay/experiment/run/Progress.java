@@ -3,7 +3,7 @@ package dev.hearsay.experiment.run;
 /** Hears how far a run is. */
 @FunctionalInterface
 public interface Progress {
-    /** Nobody wants to know. */
+    /** Reports nothing. */
     Progress SILENT = (seconds, total, inputs) -> {};
 
     /**

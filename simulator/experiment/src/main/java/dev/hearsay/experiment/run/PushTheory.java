@@ -7,9 +7,9 @@ import dev.hearsay.sim.Network;
 import dev.hearsay.sim.epidemic.Theory;
 
 /**
- * How many members push in rounds is expected to reach, with the scenario's fan-out, loss and latency: who fires an event mails it to so
- * many at once ({@link Gossip#MAIL}, if news is forwarded at all before the tick); then whoever has heard tells so many others in
- * each round, and a round takes the time until news is forwarded and the mean time on the way.
+ * Predicts how many members push in rounds reaches, with the scenario's fan-out, loss and latency. The origin first
+ * mails the event to up to {@link Gossip#MAIL} members, if news is forwarded before the tick at all. Then each informed
+ * member tells fan-out others in each round. A round takes the forwarding delay plus the mean latency.
  */
 final class PushTheory {
     private static final int ROUNDS = 64;
@@ -43,7 +43,7 @@ final class PushTheory {
         return sum / LATENCIES;
     }
 
-    /** In which round, perhaps between two, so many are informed. */
+    /** Returns in which round, with a fraction, that many members are informed. */
     private double roundOf(double informed) {
         for (int round = 1; round < curve.length; round++) {
             if (curve[round] >= informed) {
@@ -53,7 +53,7 @@ final class PushTheory {
         return curve.length - 1.0;
     }
 
-    /** The members informed so many nanoseconds after the first; between rounds in proportion. */
+    /** Returns how many members are informed after that many nanoseconds, interpolated between rounds. */
     double informed(long nanos) {
         if (nanos < mailNanos) {
             return 1 + (mailed - 1) * nanos / mailNanos;

@@ -53,7 +53,7 @@ final class Sampler {
         line.values.add(value);
     }
 
-    /** An interval has passed. */
+    /** Takes the samples of one interval. */
     void look() {
         times.add(sim.now().toNanos() / 1e9);
         double bytes = 0;
@@ -113,7 +113,7 @@ final class Sampler {
         return series;
     }
 
-    /** Puts what was measured into a result, after so many seconds. */
+    /** Puts the measurements of a run of that many seconds into a result. */
     void report(Measurements measured, double seconds) {
         int members = sim.nodes().size();
         double time = Math.max(seconds, 1e-9);

@@ -4,38 +4,38 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Values of one kind that a run has measured, in ascending order, each of them.
+ * All values of one kind that a run has measured, in ascending order.
  *
- * @param values at most {@value #MOST}; what was measured beyond that is in no sample
+ * @param values at most {@value #MAX_VALUES}; further ones are left out
  */
 public record Samples(List<Double> values) {
     /** Most values that are kept of one kind. */
-    public static final int MOST = 1_000_000;
+    public static final int MAX_VALUES = 1_000_000;
 
-    /** Sorts. */
+    /** Sorts the values. */
     public Samples {
         double[] sorted =
                 values.stream().mapToDouble(Double::doubleValue).sorted().toArray();
         values = Arrays.stream(sorted).boxed().toList();
     }
 
-    /** How many there are. */
+    /** Returns how many there are. */
     public int size() {
         return values.size();
     }
 
-    /** Their mean; they must not be empty. */
+    /** Returns the mean. There must be values. */
     public double mean() {
         return values.stream().mapToDouble(Double::doubleValue).sum() / values.size();
     }
 
-    /** The least value that is not below that share, 0 to 1, of all (nearest rank); they must not be empty. */
+    /** Returns the quantile for a share from 0 to 1, by nearest rank. There must be values. */
     public double quantile(double share) {
         int rank = (int) Math.ceil(share * values.size());
         return values.get(Math.max(0, rank - 1));
     }
 
-    /** What {@link Metric#QUANTILES} names. */
+    /** Returns one of the {@link Metric#QUANTILES}. */
     double figure(String quantile) {
         return switch (quantile) {
             case "mean" -> mean();

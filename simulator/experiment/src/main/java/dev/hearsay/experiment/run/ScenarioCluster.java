@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntConsumer;
 
-/** The cluster of a run, and who is how: everything that is done to it goes through here, and is noted. */
+/** The cluster of a run, and the state of each member. Every action on it goes through here, and is recorded. */
 final class ScenarioCluster {
     final Scenario scenario;
     final Processes processes;
@@ -38,7 +38,7 @@ final class ScenarioCluster {
         return one;
     }
 
-    /** The processes of a scenario that runs the library. */
+    /** Returns the processes of a scenario that runs the library. */
     LibraryProcesses library() {
         return (LibraryProcesses) processes;
     }
@@ -56,7 +56,7 @@ final class ScenarioCluster {
         return member != null && member.state().live();
     }
 
-    /** What the scenario does, for the result. */
+    /** Records an action of the scenario for the result. */
     void note(String text) {
         faults.add(new Incident(now() / 1e9, text));
     }
@@ -65,7 +65,10 @@ final class ScenarioCluster {
         return List.copyOf(faults);
     }
 
-    /** Does something to each of these that is up; the story tells it of the watched one. Returns those it was done to. */
+    /**
+     * Applies an action to each of these members that is up, and returns them. The story mentions it for the watched
+     * one.
+     */
     BitSet toEach(BitSet members, String text, IntConsumer action) {
         BitSet done = new BitSet();
         members.stream().filter(index -> node(index).isUp()).forEach(index -> {
@@ -91,7 +94,7 @@ final class ScenarioCluster {
         });
     }
 
-    /** Has processes leave, or kills them. Returns those that were up. */
+    /** Makes processes leave, or kills them. Returns those that were up. */
     BitSet stop(BitSet members, boolean leave) {
         return leave ? toEach(members, "leave", processes::leave) : kill(members, false);
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One run of a scenario. All invariants are checked after every input; the first that is broken ends the run, and is part of its
- * result, and so does an exception that nobody expected. Runs share nothing: as many as one likes may go on at the same time, in different threads.
+ * One run of a scenario. All invariants are checked after every input; the first violation, or an unexpected exception,
+ * ends the run and is part of its result. Runs share nothing, so any number may run in different threads.
  */
 public final class ScenarioRun implements Simulation.Listener {
     private static final long SECOND = 1_000_000_000L;
@@ -27,10 +27,10 @@ public final class ScenarioRun implements Simulation.Listener {
     private static final long LOOK_NANOS = SECOND / 10;
 
     /** Scenarios that run the library may last for days. They are sampled about this often at most. */
-    private static final long MOST_SAMPLES = 1_000;
+    private static final long MAX_SAMPLES = 1_000;
 
-    /** How much of a stack trace is told: what is below is the same each time. */
-    private static final int MOST_FRAMES = 12;
+    /** How many frames of a stack trace are shown. The rest is always the same. */
+    private static final int MAX_FRAMES = 12;
 
     private final Scenario scenario;
     private final long seed;
@@ -52,7 +52,7 @@ public final class ScenarioRun implements Simulation.Listener {
         this.progress = progress;
         cluster = new ScenarioCluster(scenario, seed);
         long seconds = scenario.deployment().isPresent()
-                ? Math.max(1, scenario.duration().toSeconds() / MOST_SAMPLES)
+                ? Math.max(1, scenario.duration().toSeconds() / MAX_SAMPLES)
                 : 1;
         sampleNanos = seconds * SECOND;
         int members = scenario.members().count();
@@ -77,7 +77,7 @@ public final class ScenarioRun implements Simulation.Listener {
      * Runs it up to a moment, and shows what happens.
      *
      * @param lines gets a line for each input of the members asked for, and for each thing that the scenario does
-     * @return what had come of it then; its hash is that of {@link #run} if it went to the end
+     * @return the result at that moment; its hash is that of {@link #run} if it went to the end
      */
     public static RunResult replay(Scenario scenario, long seed, TraceOptions options, Consumer<String> lines) {
         ScenarioRun run = new ScenarioRun(scenario, seed, Progress.SILENT);
@@ -106,7 +106,7 @@ public final class ScenarioRun implements Simulation.Listener {
         return result(violation);
     }
 
-    /** What nobody may throw, with where it comes from. */
+    /** Describes an unexpected exception and its origin. */
     private String unexpected(Throwable thrown) {
         return "unexpected " + trace(thrown) + "\n  at " + cluster.now() / 1e9 + " s of virtual time, seed " + seed;
     }
@@ -114,7 +114,7 @@ public final class ScenarioRun implements Simulation.Listener {
     private static String trace(Throwable thrown) {
         StringBuilder text = new StringBuilder(thrown.toString());
         StackTraceElement[] frames = thrown.getStackTrace();
-        for (int i = 0; i < Math.min(MOST_FRAMES, frames.length); i++) {
+        for (int i = 0; i < Math.min(MAX_FRAMES, frames.length); i++) {
             text.append("\n    at ").append(frames[i]);
         }
         return text.toString();
@@ -142,7 +142,7 @@ public final class ScenarioRun implements Simulation.Listener {
         });
     }
 
-    /** From the end of the last fault on, until all agree for the first time. */
+    /** Polls from the end of the last fault until all agree for the first time. */
     private void lookForAgreement(long at) {
         cluster.processes.at(at, () -> {
             if (Agreement.holds(cluster.sim)) {
@@ -270,7 +270,7 @@ public final class ScenarioRun implements Simulation.Listener {
                 + dissent();
     }
 
-    /** One that counts others than there are. */
+    /** Describes a member whose count of live members is wrong. */
     private String dissent() {
         List<SimNode> running = cluster.sim.nodes().stream()
                 .filter(node -> node.isUp() && !node.isPaused())

@@ -2,7 +2,7 @@ package dev.hearsay.experiment.run;
 
 import java.util.PriorityQueue;
 
-/** What a run does itself, in the order of time; at one moment, in the order in which it was put here. */
+/** The run's own actions, ordered by time and then by when they were added. */
 final class Schedule {
     private final PriorityQueue<Item> items = new PriorityQueue<>();
     private long number;
@@ -14,18 +14,18 @@ final class Schedule {
         }
     }
 
-    /** The action is done at that moment, in virtual nanoseconds. */
+    /** Schedules an action at a virtual time in nanoseconds. */
     void at(long nanos, Runnable action) {
         items.add(new Item(nanos, number++, action));
     }
 
-    /** When the next is to be done; {@link Long#MAX_VALUE} if nothing is left. */
+    /** Returns the time of the next action; {@link Long#MAX_VALUE} if none is left. */
     long next() {
         Item first = items.peek();
         return first == null ? Long.MAX_VALUE : first.at;
     }
 
-    /** Does what is to be done up to that moment. */
+    /** Runs the actions that are due by that moment. */
     void act(long now) {
         for (Item first = items.peek(); first != null && first.at <= now; first = items.peek()) {
             items.remove();

@@ -3,7 +3,7 @@ package dev.hearsay.experiment.run;
 import java.util.List;
 
 /**
- * How something went over virtual time.
+ * A quantity over virtual time.
  *
  * @param unit what the values are counted in
  * @param meaning one sentence for a person

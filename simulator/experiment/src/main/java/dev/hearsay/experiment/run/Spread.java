@@ -7,13 +7,13 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * How things that a member begins reach the others: who has one, when it got it, and what came of it in the end. Counted are members
- * whose process has run since the thing began.
+ * Follows how an event or a write reaches the other members: who has it, and since when. Only members whose process has
+ * run since its start count.
  *
- * @param <T> one such thing
+ * @param <T> what is followed
  */
 abstract class Spread<T extends Spread.Thing> {
-    /** How long a thing is followed; whoever gets it later has not been reached. */
+    /** How long a thing is followed. A member that gets it later counts as not reached. */
     static final long FOLLOWED_NANOS = 60_000_000_000L;
 
     final int members;
@@ -44,12 +44,12 @@ abstract class Spread<T extends Spread.Thing> {
         this.truth = truth;
     }
 
-    /** From now on it is followed. */
+    /** Starts to follow a thing. */
     final void follow(T thing) {
         order.add(thing);
     }
 
-    /** A member has it now; returns whether that is new, and counts. */
+    /** Notes that a member has it. Returns whether that is new, and counts. */
     final boolean reach(T thing, int member, long now) {
         Thing state = thing;
         if (state.reached.get(member) || !truth.upSince(member, thing.at)) {
@@ -58,7 +58,7 @@ abstract class Spread<T extends Spread.Thing> {
         state.reached.set(member);
         if (member != thing.origin) {
             state.last = now;
-            if (each.size() < Samples.MOST) {
+            if (each.size() < Samples.MAX_VALUES) {
                 each.add((now - thing.at) / 1e9);
             }
         }
@@ -77,13 +77,13 @@ abstract class Spread<T extends Spread.Thing> {
         }
     }
 
-    /** The run is over. */
+    /** Closes everything at the end of the run. */
     final void end() {
         order.forEach(this::close);
         order.clear();
     }
 
-    /** It is not followed any more; no effect if it was closed before. */
+    /** Stops following a thing; no effect if it was closed before. */
     final void close(T thing) {
         Thing state = thing;
         if (state.closed) {
@@ -106,7 +106,7 @@ abstract class Spread<T extends Spread.Thing> {
         closed(thing);
     }
 
-    /** It is not followed any more. */
+    /** Called when a thing is no longer followed. */
     abstract void closed(T thing);
 
     /** Puts what was measured into a result: {@code kind-member}, {@code kind-all} and the share that was delivered. */

@@ -39,7 +39,7 @@ final class StateSpread extends Spread<StateSpread.Written> {
         this.bytes = bytes;
     }
 
-    /** A member is about to write; {@link #taken} or {@link #refused} follows. */
+    /** Returns a member's next write; {@link #taken} or {@link #refused} follows. */
     Write writes(int number, int writer, long now) {
         int key = number % keys;
         writing = new Written(key, writer, now);
@@ -49,7 +49,7 @@ final class StateSpread extends Spread<StateSpread.Written> {
                 MAP, Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(key).array()), Bytes.of(value), 0);
     }
 
-    /** The member has written. */
+    /** Notes that the write was accepted. */
     void taken() {
         Written done = writing;
         writing = null;
@@ -60,13 +60,13 @@ final class StateSpread extends Spread<StateSpread.Written> {
         }
     }
 
-    /** The member has not written. */
+    /** Notes that the write was refused. */
     void refused() {
         writing = null;
         refused++;
     }
 
-    /** Something of the shared state has changed at a member. */
+    /** Notes a change of shared state at a member. */
     void changed(int member, Event.StateChanged change, long now) {
         Entry entry = change.after();
         if (entry == null || !entry.id().collection().equals(MAP)) {
@@ -84,7 +84,7 @@ final class StateSpread extends Spread<StateSpread.Written> {
                 everywhere.add(write);
             }
         }
-        // Nobody is left to wait for: the list stays as short as what is on its way.
+        // Close the writes that all members have, so that the list holds only those in transit.
         everywhere.forEach(this::close);
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What the parts of a scenario must not say together: found before it runs, not after. */
+/** Finds contradictions between the parts of a scenario before it runs. */
 final class Checks {
     private final Scenario scenario;
     private final Problems problems;
@@ -60,12 +60,12 @@ final class Checks {
         long sum = scenario.faults().stream()
                 .mapToLong(fault -> fault.when().times())
                 .sum();
-        if (sum > FaultReader.MOST) {
-            problems.add(0, "faults", "begin " + sum + " times in all: must be at most " + FaultReader.MOST);
+        if (sum > FaultReader.MAX_BEGINNINGS) {
+            problems.add(0, "faults", "begin " + sum + " times in all: must be at most " + FaultReader.MAX_BEGINNINGS);
         }
     }
 
-    /** What is expected must be measurable, and not ruled out by the faults. */
+    /** Checks that an expectation can be measured, and is not ruled out by the faults. */
     private void possible(Expectation expectation) {
         String metric = expectation.metric();
         String key = "expect." + metric;
@@ -115,10 +115,10 @@ final class Checks {
 
     // ---- who is up and who is down, as far as the file alone says it
 
-    /** A moment at which somebody with a name goes down or comes up. */
+    /** A moment at which a named member goes down or comes up. */
     private record Turn(Duration at, int line, int member, boolean up, String text) {}
 
-    /** Members that are named: none may be ended while it is down, nor started while it is up. */
+    /** Checks that no named member is stopped while it is down, or started while it is up. */
     private void upAndDown() {
         List<Turn> turns = new ArrayList<>();
         for (Fault fault : scenario.faults()) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a figure must be for a run to pass.
+ * The bound that a metric must meet for a run to pass.
  *
  * @param line where it stands in the file, from 1
  * @param metric its name, one of {@link Metric#ALL}
@@ -17,7 +17,7 @@ import java.util.Map;
  */
 public record Expectation(int line, String metric, Bound bound, double value, String text) {
 
-    /** How a figure is compared. */
+    /** How a metric is compared. */
     public enum Bound {
         /** No more than that. */
         AT_MOST,
@@ -33,7 +33,7 @@ public record Expectation(int line, String metric, Bound bound, double value, St
             "at least ", Bound.AT_LEAST,
             "exactly ", Bound.EXACTLY);
 
-    /** Whether a measured figure is as expected. */
+    /** Returns whether a measured figure is as expected. */
     public boolean metBy(double measured) {
         return switch (bound) {
             case AT_MOST -> measured <= value;

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param line where it stands in the file, from 1; 0 if a variation put it there
  * @param when it happens
  * @param action what happens
- * @param text as a person would say it
+ * @param text a description for people
  */
 public record Fault(int line, When when, Action action, String text) {
 
@@ -17,17 +17,17 @@ public record Fault(int line, When when, Action action, String text) {
      * When a fault happens.
      *
      * @param at virtual time since the start
-     * @param lasting how long, then it is undone; zero for good
+     * @param lasting how long until it is undone; zero for never
      * @param every the time from one beginning to the next, if it happens several times
      * @param times how often
      */
     public record When(Duration at, Duration lasting, Duration every, int times) {
-        /** Whether it is undone. */
+        /** Returns whether it is undone. */
         public boolean ends() {
             return !lasting.isZero();
         }
 
-        /** When it is over for the last time; when it begins for the last time, if it is for good. */
+        /** Returns when its last repetition ends, or begins if it is never undone. */
         public Duration last() {
             return at.plus(every.multipliedBy(times - 1L)).plus(lasting);
         }
@@ -35,22 +35,22 @@ public record Fault(int line, When when, Action action, String text) {
 
     /** What happens. */
     public sealed interface Action {
-        /** Whether the cluster is whole again when the action is not undone. */
+        /** Returns whether the cluster is whole again when the action is not undone. */
         default boolean heals() {
             return true;
         }
 
-        /** Whether it ends processes, which others then should notice. */
+        /** Returns whether it ends processes, which others then should notice. */
         default boolean kills() {
             return false;
         }
 
-        /** Whether only a scenario that runs the library can do it. */
+        /** Returns whether only a scenario that runs the library can do it. */
         default boolean needsLibrary() {
             return false;
         }
 
-        /** How long it goes on after it is undone, in a cluster of so many members. */
+        /** Returns how long it goes on after it is undone, in a cluster of that many members. */
         default Duration aftermath(int members) {
             return Duration.ZERO;
         }
@@ -102,7 +102,7 @@ public record Fault(int line, When when, Action action, String text) {
         }
     }
 
-    /** Nothing gets from one side to the other, in neither direction. */
+    /** Nothing gets from one side to the other, in either direction. */
     public record Partition(MemberSelector one, MemberSelector other) implements Action {
         @Override
         public boolean heals() {
@@ -140,10 +140,10 @@ public record Fault(int line, When when, Action action, String text) {
     /** Clocks run faster by that many millionths, or slower. */
     public record Drift(MemberSelector who, double ppm) implements Action {}
 
-    /** The network does something else. */
+    /** The network changes. */
     public record ChangeNetwork(Change change) implements Action {}
 
-    /** Processes stop and start again, so many at once, in the order of their names: a deploy, perhaps onto new machines. */
+    /** Processes stop and start again, in groups, in the order of their names: a deploy, perhaps onto new machines. */
     public record RollingRestart(
             MemberSelector who, Duration every, Duration down, boolean leave, int atOnce, boolean replace)
             implements Action {
@@ -192,7 +192,7 @@ public record Fault(int line, When when, Action action, String text) {
         }
     }
 
-    /** Exactly the first so many machines run a process. Undone, those that it stopped start again. */
+    /** Exactly the first {@code to} machines run a process. Undone, those that it stopped start again. */
     public record Scale(int to, boolean leave, boolean replace) implements LibraryAction {
         @Override
         public boolean kills() {
@@ -219,7 +219,7 @@ public record Fault(int line, When when, Action action, String text) {
     /** Processes start on machines that have none. Undone, they leave. */
     public record Job(MemberSelector who) implements LibraryAction {}
 
-    /** A running member declares that those of these that are down have left. */
+    /** A running member declares that the selected members which are down have left. */
     public record ForceLeave(MemberSelector who) implements LibraryAction {}
 
     /** Wall clocks jump ahead, or back if the time is negative. */

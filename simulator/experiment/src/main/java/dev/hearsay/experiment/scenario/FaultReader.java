@@ -12,9 +12,9 @@ import java.util.Set;
 /** Reads the list of faults: each item has a time, perhaps a duration, and one action. */
 final class FaultReader {
     /** Most beginnings of faults in a scenario, repetitions counted. */
-    static final int MOST = 10_000;
+    static final int MAX_BEGINNINGS = 10_000;
 
-    /** What an item may do, by its key; each reads what stands behind that key in the item. */
+    /** The readers of the actions, by their keys. */
     private static final Map<String, Reader> ACTIONS = actions();
 
     private final Section item;
@@ -59,7 +59,7 @@ final class FaultReader {
         item.end();
     }
 
-    /** What stands behind the action, in one line. */
+    /** Returns the action's value in one line. */
     private String text(String key) {
         return " " + YamlTree.oneLine(item.node(key));
     }
@@ -68,7 +68,7 @@ final class FaultReader {
         Duration at = item.required("at", Duration.ZERO, Quantity.DURATION);
         Duration lasting = item.value("for", Duration.ZERO, Quantity.SOME_TIME);
         Duration every = item.value("every", Duration.ZERO, Quantity.SOME_TIME);
-        int times = item.value("times", 1, Quantity.count(1, MOST));
+        int times = item.value("times", 1, Quantity.count(1, MAX_BEGINNINGS));
         if (item.has("every") != item.has("times")) {
             item.problem(item.has("every") ? "every" : "times", "'every' and 'times' belong together");
         } else if (item.has("every") && every.compareTo(lasting) <= 0) {
@@ -81,7 +81,7 @@ final class FaultReader {
         return when;
     }
 
-    /** A duration as scenario files have it. */
+    /** Formats a duration as in scenario files. */
     static String show(Duration time) {
         long millis = time.toMillis();
         if (millis % 1000 != 0) {
@@ -124,7 +124,7 @@ final class FaultReader {
         return actions;
     }
 
-    /** What an item may do. */
+    /** Returns the keys of all actions. */
     static Set<String> keys() {
         return ACTIONS.keySet();
     }

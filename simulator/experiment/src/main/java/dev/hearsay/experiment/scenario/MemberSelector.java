@@ -8,8 +8,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Some of the members, as a scenario names them: {@code all}, {@code n3}, {@code n10..n19}, {@code zone a}, {@code 5 %}, {@code random
- * 3}, the last two also {@code of zone a}; a list of these; or {@code rest}, all others than those on the other side.
+ * Some of the members, as a scenario names them: {@code all}, {@code n3}, {@code n10..n19}, {@code zone a}, {@code 5
+ * %}, {@code random 3}, the last two also {@code of zone a}; a list of these; or {@code rest}, all members that are not
+ * on the other side.
  *
  * @param text as it stands in the file
  * @param parts that together make it
@@ -46,10 +47,10 @@ public record MemberSelector(String text, List<Part> parts) {
     /** A share of these, chosen at random: at least one. */
     record Share(double share, Part of) implements Part {}
 
-    /** So many of these, chosen at random. */
+    /** That many of these, chosen at random. */
     record Count(int count, Part of) implements Part {}
 
-    /** Who stands behind that key; the fallback if the key is not there, or names nobody. */
+    /** Reads the selector under that key; the fallback if the key is missing or names nobody. */
     static MemberSelector read(Section section, String key, MemberSelector fallback, Members members) {
         if (!section.has(key)) {
             return fallback;
@@ -72,7 +73,7 @@ public record MemberSelector(String text, List<Part> parts) {
         return complaints.isEmpty() ? who : fallback;
     }
 
-    /** The same where it must be there, and cannot be the rest of anybody. */
+    /** Reads a selector that is required, and cannot be {@code rest}. */
     static MemberSelector one(Section section, String key, Members members) {
         if (!section.has(key)) {
             section.problem("", "'" + key + "' is missing");
@@ -125,7 +126,7 @@ public record MemberSelector(String text, List<Part> parts) {
         throw new IllegalArgumentException(RULE);
     }
 
-    /** What is wrong with it among these members, as messages; none if it names somebody. */
+    /** Returns what is wrong with it among these members; nothing if it is valid. */
     List<String> complaints(Members members) {
         List<String> complaints = new ArrayList<>();
         parts.forEach(part -> complain(part, members, complaints));
@@ -153,18 +154,18 @@ public record MemberSelector(String text, List<Part> parts) {
         }
     }
 
-    /** Whether it is the rest of somebody else. */
+    /** Returns whether it is the rest of somebody else. */
     public boolean isRest() {
         return parts.stream().anyMatch(part -> part instanceof Rest);
     }
 
-    /** Whether the seed decides who it is. */
+    /** Returns whether the seed decides who it is. */
     boolean isRandom() {
         return parts.stream().anyMatch(part -> part instanceof Share || part instanceof Count);
     }
 
     /**
-     * The indexes of those meant, ascending.
+     * Returns the indexes of the selected members.
      *
      * @param other whom {@code rest} leaves out
      * @param random decides who is chosen
@@ -197,7 +198,7 @@ public record MemberSelector(String text, List<Part> parts) {
         return set;
     }
 
-    /** So many of them, each as likely as the other: the first of a shuffle (Fisher and Yates). */
+    /** Chooses {@code count} of them uniformly, as the start of a shuffle (Fisher and Yates). */
     private static BitSet some(int count, BitSet among, Prng random) {
         int[] indexes = among.stream().toArray();
         BitSet chosen = new BitSet();

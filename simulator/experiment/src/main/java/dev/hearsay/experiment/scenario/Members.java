@@ -13,8 +13,8 @@ import java.util.List;
  * @param watch index of the member whose story the result tells
  */
 public record Members(int count, Start start, List<Zone> zones, int watch) {
-    /** Most members of a scenario: full SWIM, with shared tables, in some gigabytes. */
-    public static final int MOST = 50_000;
+    /** The limit on a scenario's members: full SWIM with shared tables then takes some gigabytes. */
+    public static final int MAX_MEMBERS = 50_000;
 
     /** How a cluster begins. */
     public enum Start {
@@ -31,7 +31,7 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
      */
     public record Zone(String name, int count) {}
 
-    /** The number of the zone a member belongs to, in the order of the file; 0 if there are none. */
+    /** Returns the number of the zone a member belongs to, in the order of the file; 0 if there are none. */
     public int zoneOf(int member) {
         int end = 0;
         for (int i = 0; i < zones.size(); i++) {
@@ -43,7 +43,7 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
         return 0;
     }
 
-    /** The number of the zone with that name; -1 if there is none. */
+    /** Returns the number of the zone with that name; -1 if there is none. */
     public int zoneNumber(String name) {
         for (int i = 0; i < zones.size(); i++) {
             if (zones.get(i).name.equals(name)) {
@@ -53,7 +53,7 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
         return -1;
     }
 
-    /** The members of that zone; empty if there is none of that name. */
+    /** Returns the members of that zone; empty if there is none of that name. */
     BitSet zone(String name) {
         BitSet set = new BitSet();
         int begin = 0;
@@ -67,7 +67,7 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
     }
 
     static Members read(Section section) {
-        int count = section.required("members", 10, Quantity.count(1, MOST));
+        int count = section.required("members", 10, Quantity.count(1, MAX_MEMBERS));
         Start start = section.value("start", Start.TOGETHER, Quantity.oneOf(Start.class));
         int watch = section.value("watch", 0, new Quantity<>("must be a member such as n3", text -> {
             if (!text.matches("n[0-9]{1,7}")) {

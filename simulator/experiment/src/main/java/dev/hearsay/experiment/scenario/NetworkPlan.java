@@ -94,7 +94,7 @@ public record NetworkPlan(Network base, List<Between> between) {
         section.end();
     }
 
-    /** What the section says of a network; keys that are not there stay as they are. */
+    /** Reads a section as a change of a network. Missing keys stay as they are. */
     static Change change(Section section) {
         List<String> words = new ArrayList<>();
         UnaryOperator<Network> all = UnaryOperator.identity();

@@ -14,17 +14,17 @@ final class Problems {
         this.tree = tree;
     }
 
-    /** Something is wrong with what stands there. */
+    /** Records a mistake in that node. */
     void add(Node where, String key, String what) {
         found.add(tree.place(where) + ": " + (key.isEmpty() ? "" : key + ": ") + what);
     }
 
-    /** The same, of a line in the file; 0 for the file as a whole. */
+    /** Records a mistake in that line of the file; 0 for the file as a whole. */
     void add(int line, String key, String what) {
         found.add(tree.source() + (line == 0 ? "" : ":" + line) + ": " + (key.isEmpty() ? "" : key + ": ") + what);
     }
 
-    /** The line on which that stands, from 1. */
+    /** Returns the line on which that stands, from 1. */
     int line(Node where) {
         Mark mark = where.getStartMark();
         return mark == null || tree.varied(where) ? 0 : mark.getLine() + 1;
@@ -37,7 +37,8 @@ final class Problems {
     /** Throws if anything was wrong. */
     void orThrow() {
         if (!found.isEmpty()) {
-            List<String> told = new ArrayList<>(found.subList(0, Math.min(found.size(), ScenarioException.MOST)));
+            List<String> told =
+                    new ArrayList<>(found.subList(0, Math.min(found.size(), ScenarioException.MAX_MISTAKES)));
             if (found.size() > told.size()) {
                 told.add("and " + (found.size() - told.size()) + " more");
             }

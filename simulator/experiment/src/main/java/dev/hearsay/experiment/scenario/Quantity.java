@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
  * A form of values in a scenario file.
  *
  * @param rule what they must be, for a person
- * @param reader throws an {@link IllegalArgumentException} for what is not of that form; without a message, the rule says enough
+ * @param reader throws an {@link IllegalArgumentException} for a text of another form. If that has no message, the rule
+ *     is shown
  */
 record Quantity<T>(String rule, Function<String, T> reader) {
     private static final Pattern RATE = Pattern.compile("([0-9]+(?:\\.[0-9]+)?)\\s*(bit|kbit|Mbit|Gbit|B|kB|MB|GB)/s");
@@ -43,7 +44,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     static final Quantity<Double> PARTS_PER_MILLION =
             new Quantity<>("must be a deviation such as 200 ppm, -50 ppm or 1 %", Quantity::ppm);
 
-    /** In all the words that YAML has for it. */
+    /** A boolean, in any of YAML's words for it. */
     static final Quantity<Boolean> YES_NO =
             new Quantity<>("must be true or false", text -> switch (text.toLowerCase(Locale.ROOT)) {
                 case "true", "yes", "on" -> true;
@@ -59,7 +60,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
         }
     }
 
-    /** The same form with a stricter rule. */
+    /** Returns the same form with a stricter rule. */
     Quantity<T> where(String stricter, java.util.function.Predicate<T> holds) {
         return new Quantity<>(stricter, text -> {
             T value = read(text);
@@ -70,17 +71,17 @@ record Quantity<T>(String rule, Function<String, T> reader) {
         });
     }
 
-    /** The same form, of which something else is made. */
+    /** Returns the same form with its value converted. */
     <U> Quantity<U> then(Function<T, U> made) {
         return new Quantity<>(rule, text -> made.apply(read(text)));
     }
 
-    /** Also -1, which some settings have for "as it fits". */
+    /** Also accepts -1, which some settings use for "automatic". */
     static Quantity<Integer> orMinusOne(Quantity<Integer> form) {
         return new Quantity<>(form.rule, text -> text.equals("-1") ? Integer.valueOf(-1) : form.read(text));
     }
 
-    /** Whole numbers from one to another, both included. */
+    /** Returns the form of whole numbers in a range, both ends included. */
     static Quantity<Integer> count(int least, int most) {
         String rule = "must be a whole number, " + least + " to " + most;
         return new Quantity<>(rule, text -> {
@@ -98,7 +99,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     /** Any whole number of 64 bits. */
     static final Quantity<Long> SEED = new Quantity<>("must be a whole number", Long::parseLong);
 
-    /** One of these, by its name in lower case with hyphens. */
+    /** Returns the form of one of these choices, by its name in lower case with hyphens. */
     static <T> Quantity<T> oneOf(List<T> choices, Function<T, String> name) {
         String rule = "must be " + choices.stream().map(name).collect(Collectors.joining(" or "));
         return new Quantity<>(
@@ -109,7 +110,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
                         .orElseThrow(() -> new IllegalArgumentException(rule)));
     }
 
-    /** The constants of an enum. */
+    /** Returns the form of an enum's constants. */
     static <E extends Enum<E>> Quantity<E> oneOf(Class<E> type) {
         return oneOf(Arrays.asList(type.getEnumConstants()), Quantity::nameOf);
     }

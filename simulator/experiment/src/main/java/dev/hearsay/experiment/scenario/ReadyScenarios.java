@@ -12,13 +12,13 @@ public final class ReadyScenarios {
 
     private ReadyScenarios() {}
 
-    /** Their names, in alphabetical order. */
+    /** Returns their names, in alphabetical order. */
     public static List<String> names() {
         return text("index.txt").lines().filter(line -> !line.isBlank()).toList();
     }
 
     /**
-     * The file of that name.
+     * Returns the file of that name.
      *
      * @throws IllegalArgumentException if there is none; the message says which there are
      */
@@ -30,7 +30,7 @@ public final class ReadyScenarios {
         return text(name + ".yaml");
     }
 
-    /** The scenario of that name; see {@link #file}. */
+    /** Returns the scenario of that name; see {@link #file}. */
     public static Scenario scenario(String name) {
         return ScenarioFile.read(name + ".yaml", file(name));
     }

@@ -38,7 +38,7 @@ public record Scenario(
         List<Expectation> expectations,
         String text) {
 
-    /** When the last fault is over, or has begun if it is for good: from then on the cluster can come to rest. */
+    /** Returns when the last fault is over, or has begun if it is never undone. From then on the cluster can settle. */
     public Duration lastFault() {
         return faults.stream()
                 .map(fault -> fault.when().last().plus(fault.action().aftermath(members.count())))

@@ -19,10 +19,10 @@ public final class ScenarioFile {
     }
 
     /**
-     * Reads a file, with other values here and there.
+     * Reads a file, and applies the variations.
      *
      * @param source what to call the file in messages
-     * @throws ScenarioException telling every mistake there is
+     * @throws ScenarioException that lists every mistake
      */
     public static Scenario read(String source, String text, List<Variation> variations) {
         YamlTree tree = YamlTree.read(source, text);

@@ -16,8 +16,8 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 
 /**
- * One mapping of a scenario file. What is read of it is checked; {@link #end} complains of keys that nobody asked for. Mistakes are
- * gathered in {@link Problems}, and a default stands in, so that one look at a file finds them all.
+ * One mapping of a scenario file. Values are checked as they are read, and {@link #end} reports the keys that nobody
+ * read. Mistakes are gathered in {@link Problems} and replaced by a default, so that one pass finds them all.
  */
 final class Section {
     private final Problems problems;
@@ -33,7 +33,7 @@ final class Section {
         this.path = path;
     }
 
-    /** What stands there as a mapping; anything else is a mistake, and an empty section. */
+    /** Reads a node as a mapping. Anything else is a mistake, and gives an empty section. */
     static Section of(Problems problems, Node node, String path) {
         Section section = new Section(problems, node, path);
         if (!(node instanceof MappingNode mapping)) {
@@ -52,7 +52,7 @@ final class Section {
         return section;
     }
 
-    /** The key with the keys above it. */
+    /** Returns the key with the keys above it. */
     String name(String key) {
         return path.isEmpty() ? key : path + "." + key;
     }
@@ -75,31 +75,31 @@ final class Section {
         return values.keySet();
     }
 
-    /** What stands behind the key; null if nothing. */
+    /** Returns the key's value, or null. */
     @Nullable Node node(String key) {
         known.add(key);
         return values.get(key);
     }
 
-    /** A mistake in what stands behind the key, or in the whole. */
+    /** Records a mistake in the key's value, or in the whole section if the key is missing. */
     void problem(String key, String what) {
         Node at = values.get(key);
         problems.add(at == null ? where : at, key.isEmpty() ? path : name(key), what);
     }
 
-    /** The same, as somebody else has found it. */
+    /** Records a mistake that other code has thrown. */
     void problem(String key, Throwable found) {
         String message = found.getMessage();
         problem(key, message == null ? found.toString() : message);
     }
 
-    /** A value, or the default if the key is not there or its value is a mistake. */
+    /** Reads a value; the default if the key is missing or its value is a mistake. */
     <T> T value(String key, T fallback, Quantity<T> form) {
         Node node = node(key);
         return node == null ? fallback : parse(node, name(key), fallback, form);
     }
 
-    /** A value that must be there. */
+    /** Reads a required value. */
     <T> T required(String key, T standIn, Quantity<T> form) {
         if (!has(key)) {
             problems.add(where, path, "'" + key + "' is missing");
@@ -122,13 +122,13 @@ final class Section {
         }
     }
 
-    /** The mapping behind the key; an empty one if the key is not there. */
+    /** Returns the mapping under the key; an empty one if the key is missing. */
     Section section(String key) {
         Node node = node(key);
         return node == null ? new Section(problems, where, name(key)) : of(problems, node, name(key));
     }
 
-    /** The sections of the list behind the key; none if the key is not there. */
+    /** Returns the sections of the list under the key; none if the key is missing. */
     List<Section> sections(String key) {
         List<Section> sections = new ArrayList<>();
         List<Node> items = items(key);
@@ -150,7 +150,7 @@ final class Section {
         return sequence.getValue();
     }
 
-    /** One word or several: a scalar, or a list of scalars. */
+    /** Reads one word or several: a scalar, or a list of scalars. */
     List<String> words(String key) {
         Node node = node(key);
         if (node == null) {
@@ -172,7 +172,7 @@ final class Section {
         return problems;
     }
 
-    /** All has been asked for: what else stands here is a mistake. */
+    /** Reports the keys that were not read. Call it last. */
     void end() {
         values.forEach((key, node) -> {
             if (!known.contains(key)) {
@@ -182,7 +182,7 @@ final class Section {
         });
     }
 
-    /** What was perhaps meant, or all there is. */
+    /** Suggests the word that was probably meant, or else lists all. */
     static String nearest(String word, Collection<String> among) {
         String best = NearestWord.word(word, among);
         return best.isEmpty() ? "; there are " + String.join(", ", among) : "; is '" + best + "' meant?";

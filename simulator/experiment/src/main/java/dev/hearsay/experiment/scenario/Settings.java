@@ -107,7 +107,7 @@ final class Settings {
         }
     }
 
-    /** The public methods of a class that take one value and return the class, by name without its prefix. */
+    /** Returns the public methods of a class that take one value and return the class, by name without its prefix. */
     private static Map<String, Method> setters(Class<?> type, String prefix) {
         Map<String, Method> setters = new TreeMap<>();
         for (Method method : type.getMethods()) {
@@ -140,7 +140,7 @@ final class Settings {
 
     private static final Object MISSING = new Object();
 
-    /** How values of that type are written. */
+    /** Returns the form in which values of that type are written. */
     @SuppressWarnings("unchecked")
     private static Quantity<Object> form(Class<?> type) {
         Quantity<?> form;

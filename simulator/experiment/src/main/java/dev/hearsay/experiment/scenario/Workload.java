@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param state writes to shared state, if any
  */
 public record Workload(Optional<Load> events, Optional<Load> state) {
-    /** Until when there is new work, before the end: so that what comes last has time to arrive. */
+    /** New work stops this long before the end, so that the last has time to arrive. */
     static final Duration REST = Duration.ofSeconds(10);
 
     /**
@@ -21,10 +21,10 @@ public record Workload(Optional<Load> events, Optional<Load> state) {
      * @param start of the first
      * @param until after this, none begins
      * @param bytes of payload
-     * @param keys among how many keys writes are spread; of no meaning for events
+     * @param keys among how many keys writes are spread; ignored for events
      */
     public record Load(MemberSelector from, Duration every, Duration start, Duration until, int bytes, int keys) {
-        /** How many there are. */
+        /** Returns how many there are. */
         public long count() {
             return until.minus(start).dividedBy(every) + 1;
         }
@@ -53,13 +53,13 @@ public record Workload(Optional<Load> events, Optional<Load> state) {
             load.problem("until", until + " lies before the start, " + start);
         } else if (until.compareTo(duration) > 0) {
             load.problem("until", "lies after the end of the scenario: must be at most its duration");
-        } else if (until.minus(start).dividedBy(every) >= MOST) {
-            load.problem("every", "makes more than " + MOST + " of them");
+        } else if (until.minus(start).dividedBy(every) >= MAX_OPERATIONS) {
+            load.problem("every", "makes more than " + MAX_OPERATIONS + " of them");
         }
         load.end();
         return Optional.of(new Load(from, every, start, until, bytes, keys));
     }
 
     /** Most events, and most writes, of a run. */
-    static final int MOST = 1_000_000;
+    static final int MAX_OPERATIONS = 1_000_000;
 }

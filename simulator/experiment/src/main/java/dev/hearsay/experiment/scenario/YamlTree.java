@@ -22,7 +22,7 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
 
-/** A YAML document as a tree whose nodes know their lines, with other values here and there. */
+/** A YAML document as a tree whose nodes know their lines, and whose values can be varied. */
 final class YamlTree {
     /** Longest file that is read, in characters. */
     static final int MAX_CHARACTERS = 1 << 20;
@@ -94,7 +94,7 @@ final class YamlTree {
         return root;
     }
 
-    /** The document as it is now, so that reading it gives the same tree. */
+    /** Returns the document as it is now, so that reading it gives the same tree. */
     String text() {
         if (varied.isEmpty()) {
             return text;
@@ -104,7 +104,7 @@ final class YamlTree {
         return out.toString();
     }
 
-    /** Where that stands, for a message. */
+    /** Describes a node's position for a message. */
     String place(Node node) {
         Variation variation = varied.get(node);
         if (variation != null) {
@@ -121,7 +121,8 @@ final class YamlTree {
     /**
      * Puts another value somewhere; mappings on the way there are made if they are missing.
      *
-     * @throws ScenarioException if the value is not YAML, or the path leads through something that is no mapping or list
+     * @throws ScenarioException if the value is not YAML, or the path leads through something that is neither a mapping
+     *     nor a list
      */
     void vary(Variation variation) {
         Node value = compose(source + ": with " + variation, variation.value().isEmpty() ? "''" : variation.value());
@@ -191,7 +192,7 @@ final class YamlTree {
         return made;
     }
 
-    /** What stands there in one line, for a person: keys and values without the signs that YAML needs. */
+    /** Formats a node in one line for a person, without YAML's punctuation. */
     static String oneLine(@Nullable Node node) {
         if (node instanceof ScalarNode scalar) {
             return scalar.getValue();

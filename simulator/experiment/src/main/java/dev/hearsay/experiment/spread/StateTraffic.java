@@ -11,8 +11,8 @@ import dev.hearsay.sim.Simulation;
 import dev.hearsay.wire.MemberlistSizes;
 
 /**
- * What simulated nodes say to each other about shared state, by what it is for: bytes of UDP payload, exactly as the wire format has
- * them, and of what is said over streams.
+ * Counts the bytes that simulated nodes send about shared state, by purpose: UDP payload exactly as on the wire, and
+ * stream messages.
  */
 public final class StateTraffic implements Simulation.Listener, Codec {
     /** Bytes of a hash in a message. */
@@ -20,19 +20,19 @@ public final class StateTraffic implements Simulation.Listener, Codec {
 
     private final Sizes sizes = new MemberlistSizes();
 
-    /** Of what begins an exchange, and answers that both have the same. */
+    /** Bytes of the summaries that begin an exchange, or answer that both sides are equal. */
     public long sums;
 
-    /** Of cells of sketches, and of asking for more of them. */
+    /** Bytes of the cells of sketches, and of requests for more. */
     public long cells;
 
-    /** Of asking for entries by their hashes. */
+    /** Bytes of requests for entries. */
     public long wants;
 
-    /** Of hashes of entries announced. */
+    /** Bytes of announced hashes. */
     public long announcements;
 
-    /** Of entries, with the packets around them. */
+    /** Bytes of entries, with the packets around them. */
     public long payload;
 
     /** Entries sent. */
@@ -60,7 +60,7 @@ public final class StateTraffic implements Simulation.Listener, Codec {
         overStreams = 0;
     }
 
-    /** All bytes but those of sums, which are the same whether something was written or not. */
+    /** Returns all bytes except those of summaries, which are sent whether or not anything was written. */
     public long forNews() {
         return cells + wants + announcements + payload;
     }

@@ -18,7 +18,7 @@ public final class WriteSpread implements Simulation.Listener {
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration GIVE_UP = Duration.ofMinutes(1);
 
-    /** Until nobody tells of a write any more, after the last has got it: all rounds, and what waits for an answer. */
+    /** The wait after the last member has a write, until all its rounds and requests are over. */
     private static final Duration REST = Duration.ofMillis(100);
 
     private static final int VALUE_BYTES = 200;
@@ -32,7 +32,7 @@ public final class WriteSpread implements Simulation.Listener {
     private int heard;
     private long began;
 
-    /** What was seen. */
+    /** The measurements. */
     public static final class Figures {
         /** Until the last member has a write. */
         public final Delays all = new Delays();
@@ -78,7 +78,7 @@ public final class WriteSpread implements Simulation.Listener {
                 .listen(this);
     }
 
-    /** So many writes, one after the other. */
+    /** Measures that many writes, one after the other. */
     public static Figures run(int members, StateConfig config, double loss, long seed, int writes) {
         WriteSpread spread = new WriteSpread(members, config, loss, seed);
         spread.sim.run(WARM_UP);

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
  */
 public record Axis(String path, List<String> values) {
     /** Most values that one axis takes. */
-    public static final int MOST_VALUES = 1_000;
+    public static final int MAX_VALUES = 1_000;
 
     private static final Pattern RANGE = Pattern.compile("(-?\\d{1,9})\\.\\.(-?\\d{1,9})");
 
-    /** Copies. */
+    /** Copies the values. */
     public Axis {
         values = List.copyOf(values);
     }
@@ -50,8 +50,8 @@ public record Axis(String path, List<String> values) {
                 throw invalid(text, "has the value " + value + " twice");
             }
         }
-        if (values.size() > MOST_VALUES) {
-            throw invalid(text, "has " + values.size() + " values; at most " + MOST_VALUES + " are allowed");
+        if (values.size() > MAX_VALUES) {
+            throw invalid(text, "has " + values.size() + " values; at most " + MAX_VALUES + " are allowed");
         }
         return new Axis(path, values);
     }
@@ -60,8 +60,8 @@ public record Axis(String path, List<String> values) {
         if (to < from) {
             throw invalid(text, "must go upwards: " + to + " is less than " + from);
         }
-        if (to - (long) from >= MOST_VALUES) {
-            throw invalid(text, "has " + (to - (long) from + 1) + " values; at most " + MOST_VALUES + " are allowed");
+        if (to - (long) from >= MAX_VALUES) {
+            throw invalid(text, "has " + (to - (long) from + 1) + " values; at most " + MAX_VALUES + " are allowed");
         }
         List<String> values = new ArrayList<>();
         for (int value = from; value <= to; value++) {
@@ -93,7 +93,7 @@ public record Axis(String path, List<String> values) {
         return new SweepException("--vary " + text + " " + rule);
     }
 
-    /** As it could have been given. */
+    /** Formats it as it could be given on the command line. */
     public String show() {
         return path + "=" + String.join(",", values);
     }

@@ -17,7 +17,10 @@ import java.util.Optional;
 final class CsvFiles {
     private CsvFiles() {}
 
-    /** A line for each run: parameters, seed, whether it passed, every metric. What was not measured is empty. */
+    /**
+     * Writes a line for each run: parameters, seed, whether it passed, and every metric. What was not measured is
+     * empty.
+     */
     static void runs(Results results, Path target) throws IOException {
         List<String> metrics = results.metrics();
         List<String> head = new ArrayList<>();
@@ -46,7 +49,7 @@ final class CsvFiles {
         }
     }
 
-    /** A line for each point and metric. */
+    /** Writes a line for each point and metric. */
     static void summary(Results results, Path target) throws IOException {
         List<String> metrics = results.metrics();
         List<String> head = new ArrayList<>();

@@ -25,7 +25,7 @@ public interface Engine {
     void execute(Plan plan, List<Run> runs, BooleanSupplier stopped, Sink sink)
             throws SweepException, InterruptedException;
 
-    /** One run and its row: what every engine does, wherever it does it. */
+    /** Executes one run and returns its row, as every engine does. */
     static Row row(Runner runner, Run run) {
         try {
             return Row.of(run, runner.run(run.point().parameters(), run.seed()));

@@ -13,19 +13,19 @@ import java.util.function.BooleanSupplier;
 /** Threads of this process, each with one run at a time. */
 public final class LocalEngine implements Engine {
     /** Most threads of one sweep. */
-    public static final int MOST_THREADS = 1_024;
+    public static final int MAX_THREADS = 1_024;
 
     private final Runner runner;
     private final int threads;
 
     /**
-     * An engine; starts nothing yet.
+     * Creates an engine, without starting anything.
      *
-     * @param threads 1 to {@value #MOST_THREADS}; the memory of that many runs is needed at once
+     * @param threads 1 to {@value #MAX_THREADS}; the memory of that many runs is needed at once
      */
     public LocalEngine(Runner runner, int threads) {
-        if (threads < 1 || threads > MOST_THREADS) {
-            throw new IllegalArgumentException("threads " + threads + " must be 1 to " + MOST_THREADS);
+        if (threads < 1 || threads > MAX_THREADS) {
+            throw new IllegalArgumentException("threads " + threads + " must be 1 to " + MAX_THREADS);
         }
         this.runner = runner;
         this.threads = threads;

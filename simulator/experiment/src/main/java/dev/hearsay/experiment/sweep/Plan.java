@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * All that a sweep is: everything in its results follows from this.
+ * The definition of a sweep, from which all its results follow.
  *
  * @param scenario name of the scenario
  * @param text of the scenario file
@@ -23,17 +23,18 @@ import java.util.Set;
  */
 public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
     /** Most runs of one sweep: their rows are in memory together when the results are written, some 3 kB each. */
-    public static final int MOST_RUNS = 100_000;
+    public static final int MAX_RUNS = 100_000;
 
-    /** Copies. */
+    /** Copies the axes. */
     public Plan {
         axes = List.copyOf(axes);
     }
 
     /**
-     * A plan, checked but for the scenario itself ({@link PlanCheck}).
+     * Creates a plan, and checks all but the scenario itself ({@link PlanCheck}).
      *
-     * @throws SweepException if two axes vary the same, or one part of what the other varies, or there are too many runs
+     * @throws SweepException if two axes vary the same, or one part of what the other varies, or there are too many
+     *     runs
      */
     public static Plan of(String scenario, String text, List<Axis> axes, Seeds seeds) throws SweepException {
         Set<String> paths = new HashSet<>();
@@ -43,8 +44,8 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
                 throw new SweepException("--vary " + axis.path() + " is given twice: write all its values in one");
             }
             runs *= axis.values().size();
-            if (runs > MOST_RUNS) {
-                throw new SweepException("the sweep has more than " + MOST_RUNS + " runs (values times seeds); "
+            if (runs > MAX_RUNS) {
+                throw new SweepException("the sweep has more than " + MAX_RUNS + " runs (values times seeds); "
                         + "divide it into several, each with an --out of its own");
             }
         }
@@ -59,7 +60,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
         return new Plan(scenario, text, axes, seeds);
     }
 
-    /** All points of the grid; the last axis changes first. One without parameters if nothing is varied. */
+    /** Returns all points of the grid; the last axis changes first. One without parameters if nothing is varied. */
     public List<Point> points() {
         List<Map<String, String>> grid = List.of(Map.of());
         for (Axis axis : axes) {
@@ -80,7 +81,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
         return points;
     }
 
-    /** All runs: point by point, each with all seeds. */
+    /** Returns all runs: point by point, each with all seeds. */
     public List<Run> runs() {
         List<Run> runs = new ArrayList<>();
         for (Point point : points()) {
@@ -91,7 +92,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
         return runs;
     }
 
-    /** As one line of text that {@link #parse} reads: to send it to another machine. */
+    /** Returns one line of text that {@link #parse} reads, for sending to another machine. */
     public String line() {
         return PlanJson.canonical(this);
     }
@@ -109,7 +110,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
         }
     }
 
-    /** What tells this plan from any other: a hash of its canonical form, in hexadecimal. */
+    /** Returns a hash of the plan's canonical form, in hexadecimal. */
     public String fingerprint() {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256")
@@ -120,7 +121,7 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
         }
     }
 
-    /** In which respects this plan is not that other one, for a person; empty if they are the same. */
+    /** Describes how this plan differs from the other; empty if they are equal. */
     public List<String> differences(Plan there) {
         List<String> differences = new ArrayList<>();
         if (!scenario.equals(there.scenario)) {

@@ -7,14 +7,15 @@ import java.util.Map;
 /** Reads the scenario at every point of a plan before the first of them runs. */
 final class PlanCheck {
     /** Most points that an error names. */
-    private static final int MOST_NAMED = 5;
+    private static final int MAX_NAMED = 5;
 
     private PlanCheck() {}
 
     /**
      * Checks all points.
      *
-     * @throws SweepException if one cannot be; names the {@code --vary} and the value, where one alone is at fault, or else the point
+     * @throws SweepException if one is invalid; names the {@code --vary} and the value, where one alone is at fault, or
+     *     else the point
      */
     static void check(Plan plan, Runner runner) throws SweepException {
         List<String> problems = new ArrayList<>();
@@ -26,7 +27,7 @@ final class PlanCheck {
                 wrong++;
                 String problem = blame(point, runner) + ":\n  "
                         + String.valueOf(e.getMessage()).replace("\n", "\n  ");
-                if (problems.size() < MOST_NAMED && !problems.contains(problem)) {
+                if (problems.size() < MAX_NAMED && !problems.contains(problem)) {
                     problems.add(problem);
                 }
             }

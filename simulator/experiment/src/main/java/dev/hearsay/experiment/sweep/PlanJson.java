@@ -14,12 +14,12 @@ final class PlanJson {
 
     private PlanJson() {}
 
-    /** The form that is hashed. */
+    /** Returns the form that is hashed. */
     static String canonical(Plan plan) {
         return StableJson.line(tree(plan));
     }
 
-    /** The content of {@code sweep.json}. */
+    /** Returns the content of {@code sweep.json}. */
     static String file(Plan plan) {
         ObjectNode tree = tree(plan);
         tree.put("fingerprint", plan.fingerprint());
@@ -71,7 +71,7 @@ final class PlanJson {
         return plan;
     }
 
-    /** A text that must be there. */
+    /** Reads a required text. */
     private static String text(String place, JsonNode tree, String key) throws SweepException {
         JsonNode value = tree.path(key);
         if (!value.isTextual()) {

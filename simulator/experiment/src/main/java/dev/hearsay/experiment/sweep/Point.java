@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
  * @param parameters the value for each path, in the order of the axes; empty if nothing is varied
  */
 public record Point(int index, Map<String, String> parameters) {
-    /** Copies. */
+    /** Copies the parameters. */
     public Point {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
     }
 
-    /** {@code network.loss=5% cluster.members=100}. */
+    /** Formats it as {@code network.loss=5% cluster.members=100}. */
     public String show() {
         return parameters.isEmpty() ? "the scenario as it is" : show(parameters, " ");
     }

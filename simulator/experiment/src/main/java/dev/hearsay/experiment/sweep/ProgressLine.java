@@ -17,7 +17,7 @@ public final class ProgressLine {
     private int failed;
 
     /**
-     * At the beginning.
+     * Starts the line.
      *
      * @param kept runs that were done already
      * @param total all runs
@@ -35,13 +35,13 @@ public final class ProgressLine {
         failed += row.passed() ? 0 : 1;
     }
 
-    /** How many runs are done, those from before among them. */
+    /** Returns how many runs are done, those from before among them. */
     public int done() {
         return kept + ran;
     }
 
     /**
-     * The line; the rate is that of all runs since the beginning, and so is what is left.
+     * Returns the line. The rate and the time left are estimated from all runs since the start.
      *
      * @param now monotonic nanoseconds
      */
@@ -60,7 +60,7 @@ public final class ProgressLine {
         return line.toString();
     }
 
-    /** {@code 40 s}, {@code 3 min 5 s}, {@code 2 h 10 min}. */
+    /** Formats a time as {@code 40 s}, {@code 3 min 5 s} or {@code 2 h 10 min}. */
     static String duration(double seconds) {
         long whole = Math.round(seconds);
         if (whole < 60) {

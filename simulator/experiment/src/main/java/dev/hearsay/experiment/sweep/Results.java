@@ -16,7 +16,7 @@ import java.util.TreeSet;
  * @param rows by point, then by seed
  */
 public record Results(Plan plan, List<Row> rows) {
-    /** Sorts. */
+    /** Sorts the rows. */
     public Results {
         rows = sorted(rows);
     }
@@ -36,12 +36,12 @@ public record Results(Plan plan, List<Row> rows) {
                 .toList();
     }
 
-    /** How many runs broke an invariant or an expectation, or ended in an error. */
+    /** Returns how many runs broke an invariant or an expectation, or ended in an error. */
     public int failed() {
         return (int) rows.stream().filter(row -> !row.passed()).count();
     }
 
-    /** The rows of each point, in the order of the grid; those without a row are there, with an empty list. */
+    /** Returns the rows of each point, in the order of the grid. A point without rows has an empty list. */
     public Map<Point, List<Row>> byPoint() {
         Map<Integer, List<Row>> byIndex = new LinkedHashMap<>();
         rows.forEach(row ->
@@ -51,7 +51,7 @@ public record Results(Plan plan, List<Row> rows) {
         return byPoint;
     }
 
-    /** Names of all metrics that some run measured, in order. */
+    /** Returns names of all metrics that some run measured, in order. */
     public List<String> metrics() {
         Set<String> names = new TreeSet<>();
         rows.forEach(row -> names.addAll(row.metrics().keySet()));

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a sweep keeps of one run: figures, not series.
+ * What a sweep keeps of one run: metrics, but no series.
  *
  * @param point index in the grid
  * @param seed of everything random
@@ -31,16 +31,16 @@ public record Row(
         List<String> unmet,
         String failure) {
     /** Most characters of a failure or an unmet expectation that are kept. */
-    public static final int MOST_TEXT = 400;
+    public static final int MAX_TEXT = 400;
 
-    /** Copies. */
+    /** Copies the collections. */
     public Row {
         metrics = Collections.unmodifiableSortedMap(new TreeMap<>(metrics));
         unmet = unmet.stream().map(Row::cut).toList();
         failure = cut(failure);
     }
 
-    /** Of a run that came to its end, or to the end of an invariant. */
+    /** Returns the row of a run that has ended, normally or at a broken invariant. */
     public static Row of(Run run, RunResult result) {
         SortedMap<String, Double> metrics = new TreeMap<>();
         for (Map.Entry<String, Double> metric : result.metrics().entrySet()) {
@@ -65,19 +65,19 @@ public record Row(
                 result.violation().orElse(""));
     }
 
-    /** Of a run that ended in an error of the program: it is told like a broken invariant, and the others go on. */
+    /** Returns the row of a run that has thrown. That is reported like a broken invariant, and the other runs go on. */
     static Row of(Run run, RuntimeException error) {
         return new Row(run.point().index(), run.seed(), "", 0, 0, new TreeMap<>(), List.of(), "error: " + error);
     }
 
-    /** Whether nothing broke and everything expected came true. */
+    /** Returns whether nothing broke and everything expected came true. */
     public boolean passed() {
         return failure.isEmpty() && unmet.isEmpty();
     }
 
-    /** The first line: an invariant's message goes on with what led to it. */
+    /** Keeps the first line, because an invariant's message goes on with the inputs that led to it. */
     private static String cut(String text) {
         String line = text.lines().findFirst().orElse("");
-        return line.length() > MOST_TEXT ? line.substring(0, MOST_TEXT) + "..." : line;
+        return line.length() > MAX_TEXT ? line.substring(0, MAX_TEXT) + "..." : line;
     }
 }

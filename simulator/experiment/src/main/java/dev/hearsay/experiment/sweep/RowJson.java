@@ -15,7 +15,7 @@ import java.util.TreeMap;
 public final class RowJson {
     private RowJson() {}
 
-    /** The line, without its end. */
+    /** Returns the line, without its end. */
     public static String line(Row row) {
         return StableJson.line(tree(row));
     }

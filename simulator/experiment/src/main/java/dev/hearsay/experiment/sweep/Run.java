@@ -7,7 +7,7 @@ package dev.hearsay.experiment.sweep;
  * @param seed of everything random
  */
 public record Run(Point point, long seed) {
-    /** For a person. */
+    /** Describes it for a person. */
     public String show() {
         return "seed " + seed + (point.parameters().isEmpty() ? "" : " at " + point.show());
     }

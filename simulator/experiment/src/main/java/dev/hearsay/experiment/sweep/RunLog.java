@@ -20,14 +20,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows that a sweep, or a shard of it, has so far: a file with a line for the sweep and one for each row, in the order in which the
- * runs ended. Lines are appended whole; one that was cut off when the process was killed is recognised and dropped.
+ * The rows that a sweep, or a shard of it, has so far: a file with a line for the sweep and one for each row, in the
+ * order in which the runs ended. Lines are appended whole; one that was cut off when the process was killed is
+ * recognised and dropped.
  *
- * <p>One process writes it, which a lock on the file sees to; its threads may append at once.
+ * <p>A lock on the file admits only one writing process, whose threads may append concurrently.
  */
 final class RunLog implements AutoCloseable {
     /** Longest line, in bytes; a row has about 3,000. */
-    static final int MOST_LINE = 1 << 20;
+    static final int MAX_LINE = 1 << 20;
 
     private final Path file;
     private final FileChannel channel;
@@ -43,7 +44,7 @@ final class RunLog implements AutoCloseable {
      *
      * @param rows in the file's order, each run once
      * @param end how many bytes belong to whole lines
-     * @param cut whether there was a half-written line behind them
+     * @param cut whether there was a half-written line after them
      */
     record Content(List<Row> rows, long end, boolean cut) {}
 
@@ -93,7 +94,7 @@ final class RunLog implements AutoCloseable {
                 channel.close();
             }
         } catch (IOException e) {
-            // What is told is why it was closed.
+            // The caller reports the failure that made it close the file.
             return;
         }
     }
@@ -118,9 +119,9 @@ final class RunLog implements AutoCloseable {
             for (int b = in.read(); b >= 0; b = in.read()) {
                 if (b != '\n') {
                     line.write(b);
-                    if (line.size() > MOST_LINE) {
+                    if (line.size() > MAX_LINE) {
                         throw new SweepException(
-                                file + ":" + number + ": longer than " + MOST_LINE + " bytes: not a row");
+                                file + ":" + number + ": longer than " + MAX_LINE + " bytes: not a row");
                     }
                     continue;
                 }
@@ -198,7 +199,7 @@ final class RunLog implements AutoCloseable {
         close(channel);
     }
 
-    /** The files of runs in a folder, by name. */
+    /** Returns the files of runs in a folder, by name. */
     static List<Path> in(Path folder) throws SweepException {
         List<Path> files = new ArrayList<>();
         try (var found = Files.newDirectoryStream(folder, "runs*.jsonl")) {

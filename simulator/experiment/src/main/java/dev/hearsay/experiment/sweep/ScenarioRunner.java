@@ -33,7 +33,7 @@ public final class ScenarioRunner implements Runner {
     }
 
     /**
-     * The name of the scenario, with the parameters of some point.
+     * Returns the name of the scenario, with the parameters of some point.
      *
      * @throws SweepException if it cannot be read
      */

@@ -15,10 +15,10 @@ import java.nio.file.Path;
  */
 record ScenarioSource(String name, String text) {
     /** Longest file that is read, in bytes: more than any scenario. */
-    private static final long MOST_BYTES = 8 << 20;
+    private static final long MAX_BYTES = 8 << 20;
 
     /**
-     * A file, or else a scenario that comes with Hearsay.
+     * Reads a file, or else a scenario that comes with Hearsay.
      *
      * @throws SweepException if it is neither
      */
@@ -32,8 +32,8 @@ record ScenarioSource(String name, String text) {
                     + "', and no scenario of that name comes with Hearsay: see 'hearsay sim list'");
         }
         try {
-            if (Files.size(file) > MOST_BYTES) {
-                throw new SweepException(word + " is longer than " + MOST_BYTES + " bytes: that is no scenario");
+            if (Files.size(file) > MAX_BYTES) {
+                throw new SweepException(word + " is longer than " + MAX_BYTES + " bytes: that is no scenario");
             }
             return new ScenarioSource(word, UnicodeText.decode(Files.readAllBytes(file)));
         } catch (CharacterCodingException e) {

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 public record Seeds(List<Long> values) {
     private static final Pattern PART = Pattern.compile("(\\d{1,18})(?:\\.\\.(\\d{1,18}))?");
 
-    /** Sorts. */
+    /** Sorts the seeds. */
     public Seeds {
         values = values.stream().sorted().toList();
     }
@@ -41,9 +41,9 @@ public record Seeds(List<Long> values) {
             if (to < from) {
                 throw invalid(text, count ? "must be at least 1" : "must go upwards: " + to + " is less than " + from);
             }
-            if (to - from >= Plan.MOST_RUNS) {
+            if (to - from >= Plan.MAX_RUNS) {
                 throw invalid(
-                        text, "are " + (to - from + 1) + " seeds; a sweep has at most " + Plan.MOST_RUNS + " runs");
+                        text, "are " + (to - from + 1) + " seeds; a sweep has at most " + Plan.MAX_RUNS + " runs");
             }
             for (long seed = from; seed <= to; seed++) {
                 if (!seeds.add(seed)) {
@@ -58,12 +58,12 @@ public record Seeds(List<Long> values) {
         return new SweepException("--seeds " + text + " " + rule);
     }
 
-    /** Whether it is one of them. */
+    /** Returns whether it is one of them. */
     boolean contains(long seed) {
         return Collections.binarySearch(values, seed) >= 0;
     }
 
-    /** In the shortest form that {@link #parse} reads as the same, other than a mere count. */
+    /** Formats the seeds in the shortest form that {@link #parse} reads, other than a mere count. */
     public String show() {
         List<String> parts = new ArrayList<>();
         int from = 0;

@@ -50,7 +50,7 @@ public record Shard(int index, int of) {
         return shard;
     }
 
-    /** Those runs of all that are this part's. */
+    /** Returns this shard's runs. */
     public List<Run> of(List<Run> all) {
         List<Run> mine = new ArrayList<>();
         for (int i = index; i < all.size(); i += of) {
@@ -59,17 +59,17 @@ public record Shard(int index, int of) {
         return mine;
     }
 
-    /** Whether this is the whole sweep. */
+    /** Returns whether this is the whole sweep. */
     public boolean whole() {
         return of == 1;
     }
 
-    /** {@code 0/3}. */
+    /** Formats it as {@code 0/3}. */
     public String show() {
         return index + "/" + of;
     }
 
-    /** The file of its rows. */
+    /** Returns the file of its rows. */
     String file() {
         return whole() ? "runs.jsonl" : "runs-" + index + "-of-" + of + ".jsonl";
     }

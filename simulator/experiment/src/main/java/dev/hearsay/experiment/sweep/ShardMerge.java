@@ -14,7 +14,7 @@ import java.util.Set;
 /** Puts together what the shards of a sweep did, wherever they ran. */
 public final class ShardMerge {
     /** Most missing runs that an error names. */
-    private static final int MOST_NAMED = 10;
+    private static final int MAX_NAMED = 10;
 
     private final Map<String, Row> rows = new LinkedHashMap<>();
     private final Map<String, Path> origins = new LinkedHashMap<>();
@@ -23,7 +23,7 @@ public final class ShardMerge {
     private ShardMerge() {}
 
     /**
-     * What came of it.
+     * The merged results.
      *
      * @param results of all shards together; runs may be missing
      * @param files that were read
@@ -37,10 +37,10 @@ public final class ShardMerge {
                 return "";
             }
             List<String> named =
-                    missing.stream().limit(MOST_NAMED).map(Run::show).toList();
+                    missing.stream().limit(MAX_NAMED).map(Run::show).toList();
             return missing.size() + " of " + (missing.size() + results.rows().size()) + " runs are missing:\n  "
                     + String.join("\n  ", named)
-                    + (missing.size() > MOST_NAMED ? "\n  and " + (missing.size() - MOST_NAMED) + " more" : "");
+                    + (missing.size() > MAX_NAMED ? "\n  and " + (missing.size() - MAX_NAMED) + " more" : "");
         }
     }
 

@@ -14,15 +14,15 @@ import org.hipparchus.stat.descriptive.rank.Percentile.EstimationType;
  * @param n how many runs measured it
  * @param mean of them
  * @param median of them
- * @param p5 twentieth of the values below; between two values by their distance (Hyndman and Fan's type 7, as in R)
- * @param p95 twentieth of the values above, likewise
+ * @param p5 the 5th percentile, interpolated between two values (Hyndman and Fan's type 7, as in R)
+ * @param p95 the 95th percentile
  * @param low lower end of the 95 % confidence interval of the mean, by Student's t; the mean itself if n is 1
  * @param high its upper end
  */
 public record Summary(int n, double mean, double median, double p5, double p95, double low, double high) {
     private static final double TWO_SIDED_95 = 0.975;
 
-    /** Of that metric; empty if no run measured it. */
+    /** Summarizes a metric; empty if no run measured it. */
     public static Optional<Summary> of(String metric, List<Row> rows) {
         List<Double> values = new ArrayList<>();
         for (Row row : rows) {
@@ -37,7 +37,7 @@ public record Summary(int n, double mean, double median, double p5, double p95, 
                         of(values.stream().mapToDouble(Double::doubleValue).toArray()));
     }
 
-    /** Of these values, at least one. */
+    /** Summarizes at least one value. */
     static Summary of(double[] values) {
         Percentile percentile = new Percentile().withEstimationType(EstimationType.R_7);
         percentile.setData(values);

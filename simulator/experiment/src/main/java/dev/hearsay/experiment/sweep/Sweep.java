@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Does what of a plan, or of a shard of it, is not done yet. What is done stands in the folder from then on: a sweep that was
- * stopped, in whatever way, goes on where it was.
+ * Runs the part of a plan, or of a shard, that is not done yet. Finished runs are stored in the folder, so a sweep that
+ * was stopped in any way resumes where it was.
  *
  * <p>{@link #run} is called once; {@link #stop} by any thread at any time.
  */
@@ -27,7 +27,7 @@ public final class Sweep {
     private final Object logGuard = new Object();
     private AutoLog log = () -> {};
 
-    /** What closes the log; nothing before it is open. */
+    /** Closes the log, once that is open. */
     private interface AutoLog {
         void close();
     }
@@ -54,14 +54,14 @@ public final class Sweep {
      * @param total how many there must be
      */
     public record Outcome(List<Row> rows, int total) {
-        /** Whether nothing is missing. */
+        /** Returns whether nothing is missing. */
         public boolean complete() {
             return rows.size() == total;
         }
     }
 
     /**
-     * A sweep that has not begun.
+     * Creates a sweep that has not begun.
      *
      * @param runner reads the scenario at each point before the first run, and repeats one run that was done before
      */
@@ -102,7 +102,7 @@ public final class Sweep {
             List<Run> todo = new ArrayList<>(runs.stream()
                     .filter(run -> mine.contains(key(run.point().index(), run.seed())))
                     .toList());
-            // All points with one seed, then with the next: what an interrupted sweep has is some of everything.
+            // Run all points with one seed before the next, so that an interrupted sweep has some of every point.
             todo.sort(Comparator.comparingLong(Run::seed));
             listener.begins(rows.size(), runs.size(), opened.content().cut());
             started = true;
@@ -123,7 +123,7 @@ public final class Sweep {
         }
     }
 
-    /** What is kept must be of this program: otherwise the results would be of two, and nobody could say which row is whose. */
+    /** Repeats a stored run to check that it came from the same code. Otherwise the results would mix two programs. */
     private void repeat(Row kept) throws SweepException {
         Run run = new Run(plan.points().get(kept.point()), kept.seed());
         Row again = Engine.row(runner, run);
@@ -137,7 +137,7 @@ public final class Sweep {
         return point + "/" + seed;
     }
 
-    /** Has no further run begin, and closes the file after the row that is being written; does not wait for runs. */
+    /** Starts no further run, and closes the file after the row that is being written. Does not wait for runs. */
     public void stop() {
         stopped = true;
         synchronized (logGuard) {
@@ -145,7 +145,7 @@ public final class Sweep {
         }
     }
 
-    /** Whether it got as far as to know what is done already, so that going on makes sense. */
+    /** Returns whether it has got far enough to know what is done, so that resuming makes sense. */
     public boolean started() {
         return started;
     }

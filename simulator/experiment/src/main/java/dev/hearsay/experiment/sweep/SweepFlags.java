@@ -12,10 +12,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/**
- * What a sweep is asked for with, on whichever command line: {@code hearsay sim sweep} and the program that Spark runs have the same
- * flags, since both have these.
- */
+/** The flags of a sweep, shared by {@code hearsay sim sweep} and the program that Spark runs. */
 public final class SweepFlags {
     @Parameters(
             arity = "0..*",
@@ -75,7 +72,7 @@ public final class SweepFlags {
                             + Shard.INDEX_VARIABLE + ".")
     private String shard = "";
 
-    /** Which sweep is meant, with the scenario as {@code -set} has it. */
+    /** Returns the plan, with {@code -set} applied to the scenario. */
     public Plan plan() throws SweepException {
         if (words.size() != 1) {
             throw new SweepException("one scenario must be given: a file, or a name of 'hearsay sim list'; not "
@@ -102,7 +99,7 @@ public final class SweepFlags {
         }
     }
 
-    /** Where it is kept. */
+    /** Returns the sweep's folder. */
     public Path folder() throws SweepException {
         if (out.isBlank()) {
             throw new SweepException("--out must be given: the folder where the runs are kept");
@@ -110,25 +107,25 @@ public final class SweepFlags {
         return Path.of(out);
     }
 
-    /** What to show; empty for what is usual. */
+    /** Returns the metrics to show; empty for the default ones. */
     public Optional<List<String>> metrics() throws SweepException {
         return metrics.isEmpty() ? Optional.empty() : Optional.of(SweepTable.metrics(metrics));
     }
 
-    /** How many runs at once. */
+    /** Returns how many runs may go on at once. */
     public int threads() throws SweepException {
         if (threads.isEmpty()) {
             return Runtime.getRuntime().availableProcessors();
         }
         int number = threads.matches("\\d{1,6}") ? Integer.parseInt(threads) : 0;
-        if (number < 1 || number > LocalEngine.MOST_THREADS) {
-            throw new SweepException("--threads " + threads + " must be 1 to " + LocalEngine.MOST_THREADS);
+        if (number < 1 || number > LocalEngine.MAX_THREADS) {
+            throw new SweepException("--threads " + threads + " must be 1 to " + LocalEngine.MAX_THREADS);
         }
         return number;
     }
 
     /**
-     * Which part.
+     * Returns the shard to run.
      *
      * @param environment of the process
      */
@@ -136,7 +133,7 @@ public final class SweepFlags {
         return shard.isEmpty() ? Shard.WHOLE : Shard.parse(shard, environment);
     }
 
-    /** The same once more, as arguments. */
+    /** Returns the flags as arguments again. */
     public List<String> arguments() {
         List<String> arguments = new ArrayList<>();
         vary.forEach(text -> arguments.add("-vary=" + text));

@@ -39,7 +39,7 @@ final class SweepFolder {
         }
     }
 
-    /** The sweep that lives in a folder, if there is one. */
+    /** Returns the sweep that lives in a folder, if there is one. */
     static Optional<Plan> plan(Path folder) throws SweepException {
         Path file = folder.resolve(PLAN);
         if (!Files.exists(file)) {

@@ -11,13 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** What came of a sweep as one page: a table, and each metric over each parameter. */
+/** A sweep's results as one page: a table, and each metric over each parameter. */
 final class SweepPage {
     /** Most lines of one plot; of more points only these are drawn, and the page says so. */
-    static final int MOST_LINES = 6;
+    static final int MAX_LINES = 6;
 
     /** Most points that the table shows. */
-    static final int MOST_POINTS = 1_000;
+    static final int MAX_POINTS = 1_000;
 
     private final Results results;
     private final List<String> metrics;
@@ -90,11 +90,10 @@ final class SweepPage {
         String id = "plot-" + plots.size();
         List<Map<String, String>> others = others(axis);
         List<Map<String, Object>> lines = new ArrayList<>();
-        others.stream().limit(MOST_LINES).forEach(other -> lines.add(line(metric, axis, other)));
+        others.stream().limit(MAX_LINES).forEach(other -> lines.add(line(metric, axis, other)));
         html.open("figure", "class", "plot", "id", id).open("figcaption").element("h3", title);
         String meaning = Metric.named(metric).meaning();
-        String shown =
-                others.size() > MOST_LINES ? " The first " + MOST_LINES + " of " + others.size() + " lines." : "";
+        String shown = others.size() > MAX_LINES ? " The first " + MAX_LINES + " of " + others.size() + " lines." : "";
         html.element("p", (meaning.isEmpty() ? "" : meaning + ".") + shown).close("figcaption");
         html.open("div", "class", "canvas").close("div").close("figure").line();
         Map<String, Object> plot = new LinkedHashMap<>();
@@ -106,7 +105,7 @@ final class SweepPage {
         plots.add(plot);
     }
 
-    /** All combinations of the other axes. */
+    /** Returns all combinations of the other axes. */
     private List<Map<String, String>> others(Axis axis) {
         return rows.keySet().stream()
                 .map(parameters -> {
@@ -144,7 +143,7 @@ final class SweepPage {
         html.element("th", "runs", "class", "number").element("th", "failed", "class", "number");
         metrics.forEach(metric -> html.element("th", metric, "class", "number"));
         html.close("tr").close("thead").open("tbody").line();
-        rows.entrySet().stream().limit(MOST_POINTS).forEach(point -> {
+        rows.entrySet().stream().limit(MAX_POINTS).forEach(point -> {
             html.open("tr");
             point.getKey().values().forEach(value -> html.element("td", value));
             List<Row> runs = point.getValue();
@@ -158,8 +157,8 @@ final class SweepPage {
             html.close("tr").line();
         });
         html.close("tbody").close("table").close("div");
-        if (rows.size() > MOST_POINTS) {
-            html.element("p", "And " + (rows.size() - MOST_POINTS) + " more points: summary.csv has all.");
+        if (rows.size() > MAX_POINTS) {
+            html.element("p", "And " + (rows.size() - MAX_POINTS) + " more points: summary.csv has all.");
         }
         html.close("section").line();
     }

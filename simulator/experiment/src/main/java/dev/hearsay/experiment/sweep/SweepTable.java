@@ -6,12 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What came of a sweep, for a terminal: a line for each point, with the mean of some metrics and how sure it is. */
+/**
+ * A sweep's results for a terminal: a line for each point, with the means of some metrics and their confidence
+ * intervals.
+ */
 public final class SweepTable {
     /** Most points that a table shows; {@code summary.csv} has all. */
-    public static final int MOST_POINTS = 200;
+    public static final int MAX_POINTS = 200;
 
-    private static final int MOST_FAILURES = 5;
+    private static final int MAX_FAILURES = 5;
 
     /** What is shown if nothing is chosen: the first of these that some run measured. */
     private static final List<String> USUAL = List.of(
@@ -27,7 +30,7 @@ public final class SweepTable {
             "bytes",
             "queue-peak");
 
-    private static final int MOST_COLUMNS = 6;
+    private static final int MAX_COLUMNS = 6;
 
     private SweepTable() {}
 
@@ -51,13 +54,13 @@ public final class SweepTable {
         return names;
     }
 
-    /** The metrics to show of these results, if nobody chose. */
+    /** Returns the metrics to show by default. */
     public static List<String> usual(Results results) {
         List<String> measured = results.metrics();
-        return USUAL.stream().filter(measured::contains).limit(MOST_COLUMNS).toList();
+        return USUAL.stream().filter(measured::contains).limit(MAX_COLUMNS).toList();
     }
 
-    /** The table, with line ends, and what failed below it. */
+    /** Returns the table with line ends, and the failures below it. */
     public static String show(Results results, List<String> metrics) {
         List<List<String>> rows = new ArrayList<>();
         List<String> head = new ArrayList<>();
@@ -67,7 +70,7 @@ public final class SweepTable {
         head.addAll(metrics);
         rows.add(head);
         Map<Point, List<Row>> byPoint = results.byPoint();
-        byPoint.entrySet().stream().limit(MOST_POINTS).forEach(point -> {
+        byPoint.entrySet().stream().limit(MAX_POINTS).forEach(point -> {
             List<String> cells = new ArrayList<>(point.getKey().parameters().values());
             List<Row> runs = point.getValue();
             cells.add(Integer.toString(runs.size()));
@@ -76,14 +79,14 @@ public final class SweepTable {
             rows.add(cells);
         });
         StringBuilder text = new StringBuilder(align(rows, results.plan().axes().size()));
-        if (byPoint.size() > MOST_POINTS) {
-            text.append("and ").append(byPoint.size() - MOST_POINTS).append(" more points\n");
+        if (byPoint.size() > MAX_POINTS) {
+            text.append("and ").append(byPoint.size() - MAX_POINTS).append(" more points\n");
         }
         text.append(failures(results));
         return text.toString();
     }
 
-    /** The mean of a metric, half the width of its interval, and how many runs measured it if not all. */
+    /** Formats a metric's mean, half the width of its interval, and how many runs measured it if not all did. */
     static String cell(String metric, List<Row> runs) {
         Optional<Summary> summary = Summary.of(metric, runs);
         if (summary.isEmpty()) {
@@ -100,7 +103,7 @@ public final class SweepTable {
         List<Point> points = results.plan().points();
         StringBuilder text = new StringBuilder();
         List<Row> failed = results.rows().stream().filter(row -> !row.passed()).toList();
-        for (Row row : failed.subList(0, Math.min(MOST_FAILURES, failed.size()))) {
+        for (Row row : failed.subList(0, Math.min(MAX_FAILURES, failed.size()))) {
             String why = row.failure().isEmpty() ? "not met: " + String.join("; ", row.unmet()) : row.failure();
             text.append("failed: ")
                     .append(new Run(points.get(row.point()), row.seed()).show())
@@ -108,8 +111,8 @@ public final class SweepTable {
                     .append(why)
                     .append('\n');
         }
-        if (failed.size() > MOST_FAILURES) {
-            text.append("and ").append(failed.size() - MOST_FAILURES).append(" more failed; results.csv has all\n");
+        if (failed.size() > MAX_FAILURES) {
+            text.append("and ").append(failed.size() - MAX_FAILURES).append(" more failed; results.csv has all\n");
         }
         return text.toString();
     }

@@ -5,7 +5,10 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A sweep on a command line: says how it goes, writes the results when nothing is missing, and knows the exit code. */
+/**
+ * Runs a sweep from a command line: shows its progress, writes the results when they are complete, and returns the exit
+ * code.
+ */
 public final class SweepTool {
     /** All runs are there and passed. */
     public static final int PASSED = 0;
@@ -20,11 +23,7 @@ public final class SweepTool {
     private final PrintStream err;
     private final boolean terminal;
 
-    /**
-     * A tool that writes there.
-     *
-     * @param terminal whether {@code err} can draw a line anew
-     */
+    /** @param terminal whether {@code err} can redraw a line */
     public SweepTool(PrintStream out, PrintStream err, boolean terminal) {
         this.out = out;
         this.err = err;
@@ -85,7 +84,7 @@ public final class SweepTool {
         try {
             Runtime.getRuntime().removeShutdownHook(thread);
         } catch (IllegalStateException e) {
-            // The process is ending; the thread has its say.
+            // The process is ending anyway.
             return;
         }
     }

@@ -20,7 +20,7 @@ final class EventsInRounds implements Section {
     private static final int[] SIZES = {100, 1_000};
     private static final double[] LOSSES = {0, 0.10, 0.25};
 
-    /** Until gossip has told what it will: the last members may wait for a push/pull, minutes away. */
+    /** The wait until gossip is over. The last members may need a push/pull, which is minutes away. */
     private static final Duration REST = Duration.ofSeconds(4);
 
     @Override
@@ -95,7 +95,7 @@ final class EventsInRounds implements Section {
     }
 
     private static Heard measure(Trials trials, int members, double loss, Config config) {
-        // The same cost, about, whatever the size.
+        // Keep the cost about the same for each size.
         int events = trials.size(5, members > SIZES[0] ? 5 : 20);
         List<Heard> each =
                 trials.each("events " + members + " " + loss, 4, seed -> cluster(members, loss, config, events, seed));
@@ -139,7 +139,7 @@ final class EventsInRounds implements Section {
         return new Heard(all, copies(sim) - before - events, missed, pairs);
     }
 
-    /** User events that came, each copy, the members' own included. */
+    /** Counts every copy of a user event that arrived, the members' own included. */
     private static long copies(Simulation sim) {
         return sim.nodes().stream()
                 .mapToLong(node -> node.core().counters().get(Counter.USER_EVENTS)

@@ -138,7 +138,7 @@ final class LifeguardTable implements Section {
     /** What one configuration did. */
     private record Sums(Anomaly.Result anomalies, Latencies hung) {}
 
-    /** The same seeds for each configuration: the same members are blocked. */
+    /** Uses the same seeds for each configuration, so that the same members are blocked. */
     private static Sums measure(Trials trials, Variant variant, List<Anomaly> anomalies) {
         int seeds = trials.size(4, 1);
         Anomaly.Result sum = trials

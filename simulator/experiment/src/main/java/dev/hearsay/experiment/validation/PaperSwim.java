@@ -14,7 +14,7 @@ final class PaperSwim {
 
     private PaperSwim() {}
 
-    /** SWIM with so many helpers, a protocol period of 1 s, and the time of a ping 500 ms. */
+    /** Returns SWIM with that many helpers, a protocol period of 1 s and a probe timeout of 500 ms. */
     static Config config(int helpers) {
         return Config.memberlist().toBuilder()
                 .indirectProbes(helpers)
@@ -30,7 +30,7 @@ final class PaperSwim {
                 .build();
     }
 
-    /** Members that all know each other from the start. */
+    /** Starts a cluster whose members all know each other. */
     static Simulation cluster(int members, Config config, double loss, long seed) {
         return Simulation.of(members)
                 .seed(seed)
@@ -41,14 +41,14 @@ final class PaperSwim {
                 .start();
     }
 
-    /** Whether the packet is a ping, alone or with news. */
+    /** Returns whether the packet is a ping, alone or with news. */
     static boolean pings(Message packet) {
         return packet instanceof Message.Ping
                 || (packet instanceof Message.Compound compound
                         && compound.parts().stream().anyMatch(part -> part instanceof Message.Ping));
     }
 
-    /** Whose address that is. */
+    /** Returns the index of the member with that address. */
     static int index(Simulation sim, Address address) {
         for (int i = 0; i < sim.nodes().size(); i++) {
             if (sim.node(i).address().equals(address)) {

@@ -12,7 +12,7 @@ import java.util.List;
 final class PhiMistakes implements Section {
     private static final double MEAN_NANOS = 1e9;
     private static final double DEVIATION_NANOS = 1e8;
-    private static final int MOST_PHI = 5;
+    private static final int MAX_PHI = 5;
     private static final int[] WINDOWS = {100, 1_000};
 
     /** Runs of each window: each has a detector of its own. */
@@ -53,7 +53,7 @@ final class PhiMistakes implements Section {
         int beats = trials.size(5_000, 1_000_000);
         for (int window : WINDOWS) {
             List<long[]> mistakes = trials.each("phi " + window, RUNS, seed -> mistakes(window, beats, seed));
-            for (int phi = 1; phi <= MOST_PHI; phi++) {
+            for (int phi = 1; phi <= MAX_PHI; phi++) {
                 int at = phi;
                 double share = mistakes.stream().mapToLong(each -> each[at]).sum() / ((double) beats * RUNS);
                 rows.add(new Row(List.of("" + window, "" + phi), List.of(new Figure(share, Theory.phiMistakes(phi)))));
@@ -67,21 +67,21 @@ final class PhiMistakes implements Section {
                 rows));
     }
 
-    /** How often each phi from 0 was reached before the heartbeat came. */
+    /** Counts how often each phi from 0 was reached before the heartbeat came. */
     private static long[] mistakes(int window, int beats, long seed) {
         Normal times = new Normal(seed);
         PhiAccrual phi = new PhiAccrual(window, (long) MEAN_NANOS);
         for (int i = 0; i < window; i++) {
             phi.heard(times.next());
         }
-        double[] deviations = new double[MOST_PHI + 1];
-        for (int i = 1; i <= MOST_PHI; i++) {
+        double[] deviations = new double[MAX_PHI + 1];
+        for (int i = 1; i <= MAX_PHI; i++) {
             deviations[i] = PhiAccrual.deviations(i);
         }
-        long[] reached = new long[MOST_PHI + 1];
+        long[] reached = new long[MAX_PHI + 1];
         for (int beat = 0; beat < beats; beat++) {
             long time = times.next();
-            for (int i = 1; i <= MOST_PHI && time > phi.limit(deviations[i], 0, 1); i++) {
+            for (int i = 1; i <= MAX_PHI && time > phi.limit(deviations[i], 0, 1); i++) {
                 reached[i]++;
             }
             phi.heard(time);

@@ -14,7 +14,7 @@ import java.util.function.ToDoubleFunction;
 
 /** Rounds until the last of many members has the news, in each of the four ways, and copies sent. */
 final class RoundsToTheLast implements Section {
-    private static final int MOST_FANOUT = 4;
+    private static final int MAX_FANOUT = 4;
     private static final double[] LOSSES = {0, 0.10, 0.25};
 
     /** How many members, and how many runs of each. */
@@ -88,7 +88,7 @@ final class RoundsToTheLast implements Section {
 
     private static Table table(Trials trials, Way way) {
         List<Row> rows = new ArrayList<>();
-        for (int fanout = 1; fanout <= MOST_FANOUT; fanout++) {
+        for (int fanout = 1; fanout <= MAX_FANOUT; fanout++) {
             for (double loss : LOSSES) {
                 for (int size = 0; size < trials.size(1, SIZES.length); size++) {
                     rows.add(row(trials, way, fanout, loss, size));

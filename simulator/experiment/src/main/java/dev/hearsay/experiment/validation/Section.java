@@ -2,18 +2,18 @@ package dev.hearsay.experiment.validation;
 
 import java.util.List;
 
-/** One experiment: what it is, its figures, and why they are not those of the paper where they are not. */
+/** One experiment: its description, its figures, and why they differ from the paper's where they do. */
 public interface Section {
-    /** What it is called on the command line: small letters and hyphens. */
+    /** Returns what it is called on the command line: small letters and hyphens. */
     String name();
 
-    /** Its heading. */
+    /** Returns its heading. */
     String title();
 
-    /** What is measured, how, and who has published what. Markdown. */
+    /** Describes in Markdown what is measured and how, and what was published. */
     String about();
 
-    /** Why figures deviate from what was published. Markdown. */
+    /** Explains in Markdown why figures deviate from the published ones. */
     String deviations();
 
     /** Runs it. The same trials' seed and size give the same tables. */

@@ -101,7 +101,7 @@ final class StateInRounds implements Section {
     }
 
     private static Row row(Trials trials, String name, StateConfig config, int members, double loss) {
-        // The same cost, about, whatever the size.
+        // Keep the cost about the same for each size.
         int writes = trials.size(10, members > SIZES[0] ? 4 : 40);
         WriteSpread.Figures sum = new WriteSpread.Figures();
         trials.each(name + members + loss, RUNS, seed -> WriteSpread.run(members, config, loss, seed, writes))

@@ -80,7 +80,7 @@ final class Summary {
 
     private Summary() {}
 
-    /** Whether the section has a published figure. One that compares production with a model has none. */
+    /** Returns whether the section has a published figure. One that compares production with a model has none. */
     static boolean covers(Section section) {
         return LINES.stream().anyMatch(line -> line.section.equals(section.name()));
     }

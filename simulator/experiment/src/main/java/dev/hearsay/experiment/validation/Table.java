@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
  * Figures that belong together.
  *
  * @param caption what they are figures of
- * @param reference what measured figures are held against: "published" or "theory" or "model"
+ * @param reference what measured figures are compared with: "published" or "theory" or "model"
  * @param cases what distinguishes the rows: headings of the first columns
  * @param figures headings of the others
  * @param rows each with as many cases and figures
@@ -28,15 +28,15 @@ public record Table(String caption, String reference, List<String> cases, List<S
      * One figure.
      *
      * @param measured NaN if it could not be measured
-     * @param reference what it is held against; NaN if there is nothing
+     * @param reference what it is compared with; NaN if there is nothing
      */
     public record Figure(double measured, double reference) {
-        /** A figure that nothing is known about. */
+        /** Returns a figure without a reference. */
         public static Figure of(double measured) {
             return new Figure(measured, Double.NaN);
         }
 
-        /** Measured by reference; NaN if there is none. */
+        /** Returns the measured value divided by the reference; NaN if there is none. */
         public double ratio() {
             return measured / reference;
         }
@@ -52,7 +52,7 @@ public record Table(String caption, String reference, List<String> cases, List<S
         }
     }
 
-    /** The figure of that name in the row of these cases. */
+    /** Returns the figure of that name in the row of these cases. */
     public Figure figure(String figure, String... of) {
         return rows.stream()
                 .filter(row -> row.cases.equals(List.of(of)))
@@ -61,7 +61,7 @@ public record Table(String caption, String reference, List<String> cases, List<S
                 .orElseThrow(() -> new IllegalArgumentException("no row " + List.of(of) + " in '" + caption + "'"));
     }
 
-    /** As Markdown: what is known of a figure, if anything, stands before what was measured, and their ratio behind. */
+    /** Formats it as Markdown. A figure with a reference shows that, then the measured value, then their ratio. */
     String markdown() {
         List<Boolean> known = IntStream.range(0, figures.size())
                 .mapToObj(i -> rows.stream().anyMatch(row -> !Double.isNaN(row.figures.get(i).reference)))
@@ -102,7 +102,7 @@ public record Table(String caption, String reference, List<String> cases, List<S
         text.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
-    /** Three digits, or all before the point. */
+    /** Formats a number with three digits, or all digits before the point. */
     static String number(double value) {
         double size = Math.abs(value);
         if (Double.isNaN(value)) {

@@ -8,8 +8,8 @@ import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
 /**
- * Runs what is independent on several threads. What comes out does not depend on how many there are: each run has a seed of
- * its own, and the results come in the order of the runs.
+ * Runs independent trials on several threads. The result does not depend on their number: each run has a seed of its
+ * own, and the results come in the order of the runs.
  */
 public final class Trials implements AutoCloseable {
     private final boolean quick;
@@ -22,7 +22,7 @@ public final class Trials implements AutoCloseable {
     /** Hears how far it is. Called by several threads, one at a time. */
     @FunctionalInterface
     public interface Progress {
-        /** A section has done so many runs. */
+        /** Reports how many runs a section has done. */
         void at(String section, int runs);
     }
 
@@ -47,18 +47,18 @@ public final class Trials implements AutoCloseable {
         this.progress = progress;
     }
 
-    /** The first if this is to be quick, else the second. */
+    /** Returns the first size for a quick run, and otherwise the second. */
     public int size(int small, int full) {
         return quick ? small : full;
     }
 
-    /** Whether this is to be quick. */
+    /** Returns whether this is to be quick. */
     public boolean quick() {
         return quick;
     }
 
     /**
-     * So many runs.
+     * Executes that many runs.
      *
      * @param what names the experiment: others get other seeds
      * @param run is given its seed, and may run beside others
@@ -68,7 +68,7 @@ public final class Trials implements AutoCloseable {
         return each(what, runs, (number, seedOfRun) -> run.apply(seedOfRun));
     }
 
-    /** The same, for runs that are not all alike: each is given its number, from 0, too. */
+    /** Executes runs that differ from each other. Each is also given its number, from 0. */
     public <T> List<T> each(String what, int runs, Run<T> run) {
         long base = Prng.mix(seed) + what.hashCode();
         return pool.submit(() -> IntStream.range(0, runs)

@@ -23,13 +23,13 @@ public final class Validation {
 
     private Validation() {}
 
-    /** All of them, in the order of the page. */
+    /** Returns all sections, in the order of the page. */
     public static List<Section> sections() {
         return SECTIONS;
     }
 
     /**
-     * The one of that name.
+     * Returns the one of that name.
      *
      * @throws IllegalArgumentException if there is none
      */
@@ -89,7 +89,7 @@ public final class Validation {
         return "<!-- Written by `" + command + "`; do not edit. -->\n";
     }
 
-    /** The line that begins a section in the page. */
+    /** Returns the line that begins a section in the page. */
     private static String heading(Section section) {
         return "## " + section.title();
     }

@@ -86,7 +86,7 @@ class HtmlReportTest {
     void aLongSeriesIsThinnedAndKeepsItsPeaks() {
         RunResult result = SampleRun.hostile();
         Plot.Line line = Plots.series(result).get(0).lines().get(0);
-        assertTrue(line.x().size() <= Plot.MOST_POINTS, line.x().size() + " points");
+        assertTrue(line.x().size() <= Plot.MAX_POINTS, line.x().size() + " points");
         assertTrue(line.y().contains(SampleRun.PEAK), "the one high value");
         assertEquals(line.x().stream().sorted().toList(), line.x());
     }

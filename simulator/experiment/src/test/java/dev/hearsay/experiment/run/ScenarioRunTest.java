@@ -131,7 +131,7 @@ class ScenarioRunTest {
         assertEquals(110, metric(result, "events-sent"));
         assertEquals(1, metric(result, "events-delivered"));
         assertEquals(110 * 29, result.samples().get("event-member").size());
-        assertEquals(Infection.MOST_CURVES, result.infections().size());
+        assertEquals(Infection.MAX_CURVES, result.infections().size());
         Infection.Curve curve = result.infections().get(0);
         assertEquals(30, curve.informed().get(curve.informed().size() - 1));
         assertEquals(curve.informed().size(), curve.theory().size());

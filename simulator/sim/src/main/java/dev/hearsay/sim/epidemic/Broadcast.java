@@ -4,15 +4,15 @@ import dev.hearsay.core.Prng;
 import java.util.BitSet;
 
 /**
- * One piece of news among members who all reach each other, in synchronous rounds, until the last member has it. In a round
- * everybody calls {@code fanout} others, all different, chosen at random, and acts on what was so at the beginning of the
- * round. A message is lost with the same probability on each way: a call, an answer, a copy.
+ * One piece of news among members who all reach each other, in synchronous rounds, until the last member has it. In a
+ * round everybody calls {@code fanout} others, all different, chosen at random, and acts on the state at the beginning
+ * of the round. A message is lost with the same probability on each way: a call, an answer, a copy.
  */
 public final class Broadcast {
     /** Rounds after which news that has not reached all is given up: with a loss so near to 1 nobody wants to wait. */
-    public static final int MOST_ROUNDS = 100_000;
+    public static final int MAX_ROUNDS = 100_000;
 
-    /** The share of the members that have the news when push-then-pull ends to push. */
+    /** The share of the members that have the news when push-then-pull stops pushing. */
     private static final double YOUNG_SHARE = 0.1;
 
     private final Way way;
@@ -80,7 +80,7 @@ public final class Broadcast {
      * @param n how many members there are, 2 or more
      * @param fanout 1 to n - 1
      * @param loss 0 to below 1
-     * @throws IllegalStateException if {@value #MOST_ROUNDS} rounds are not enough
+     * @throws IllegalStateException if {@value #MAX_ROUNDS} rounds are not enough
      */
     public static Outcome spread(Way way, int n, int fanout, double loss, long seed) {
         Theory.check(n, fanout, loss);
@@ -90,7 +90,7 @@ public final class Broadcast {
         return new Broadcast(way, n, fanout, loss, seed).run();
     }
 
-    /** How many rounds push-then-pull pushes. */
+    /** Returns how many rounds push-then-pull pushes. */
     static int youngRounds(int n, int fanout) {
         int rounds = 0;
         for (double reached = fanout + 1; reached <= n * YOUNG_SHARE; reached *= fanout + 1) {
@@ -108,9 +108,9 @@ public final class Broadcast {
         int young = youngRounds(n, fanout);
         int round = 0;
         while (informedCount < n) {
-            if (round++ == MOST_ROUNDS) {
+            if (round++ == MAX_ROUNDS) {
                 throw new IllegalStateException(
-                        informedCount + " of " + n + " members have the news after " + MOST_ROUNDS + " rounds");
+                        informedCount + " of " + n + " members have the news after " + MAX_ROUNDS + " rounds");
             }
             int before = informedCount;
             switch (way) {
@@ -195,7 +195,7 @@ public final class Broadcast {
         missingCount = kept;
     }
 
-    /** Whom the member calls in this round. */
+    /** Chooses whom the member calls in this round. */
     private void choose(int member) {
         for (int i = 0; i < fanout; i++) {
             int other;

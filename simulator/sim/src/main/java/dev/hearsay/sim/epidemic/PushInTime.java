@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * {@link Theory#pushInTime}. Whoever is informed at the h-th hop, k intervals after the first member was, is so at time k interval + h latency: these are all the
- * moments there are, and what happens at one follows from earlier ones.
+ * Computes {@link Theory#pushInTime}. A member that is informed at the h-th hop, k intervals after the first, is
+ * informed at time k × interval + h × latency. There are no other moments, and each follows from earlier ones.
  */
 final class PushInTime {
     private static final double NEARLY_NONE = 1e-9;
@@ -19,7 +19,7 @@ final class PushInTime {
     private final double missedByOne;
 
     /** How many were informed at interval k and hop h. */
-    private final double[][] fresh = new double[Theory.MOST_INTERVALS + 1][];
+    private final double[][] fresh = new double[Theory.MAX_INTERVALS + 1][];
 
     /** A moment. */
     private record Moment(int interval, int hop, double at) {}
@@ -58,7 +58,7 @@ final class PushInTime {
         return Arrays.copyOf(curve, 2 * points);
     }
 
-    /** How many of those informed at that hop send at that interval. */
+    /** Returns how many of those informed at that hop send at that interval. */
     private double calling(int at, int hop) {
         double calling = 0;
         for (int k = Math.max(hop, at - rounds); k < at; k++) {

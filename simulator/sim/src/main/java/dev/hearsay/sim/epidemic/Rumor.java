@@ -4,10 +4,10 @@ import dev.hearsay.core.Prng;
 import java.util.Arrays;
 
 /**
- * One rumor among members who all reach each other, in synchronous cycles, until nobody spreads it any more (Demers et al.
- * 1987, section 1.4). In a cycle everybody acts on what was so at its beginning: who is informed twice in one cycle needed it
- * both times. With pull, a spreader that several ask in one cycle takes them for one contact, useful if it was to one of them.
- * Only so do the numbers of the paper's tables come out.
+ * One rumor among members who all reach each other, in synchronous cycles, until nobody spreads it any more (Demers et
+ * al. 1987, section 1.4). In a cycle everybody acts on the state at its beginning, so both contacts with a member that
+ * is informed twice are useful. With pull, all requests to a spreader in one cycle count as one contact, which is
+ * useful if any was. Only this reading reproduces the paper's tables.
  */
 public final class Rumor {
     private static final int NEVER = -1;

@@ -29,23 +29,23 @@ public record RumorVariant(boolean pull, boolean feedback, boolean counter, int 
         }
     }
 
-    /** Their Table 1. */
+    /** Returns the variant of the paper's Table 1. */
     public static RumorVariant pushFeedbackCounter(int k) {
         return new RumorVariant(false, true, true, k);
     }
 
-    /** Their Table 2. */
+    /** Returns the variant of its Table 2. */
     public static RumorVariant pushBlindCoin(int k) {
         return new RumorVariant(false, false, false, k);
     }
 
-    /** Their Table 3. */
+    /** Returns the variant of its Table 3. */
     public static RumorVariant pullFeedbackCounter(int k) {
         return new RumorVariant(true, true, true, k);
     }
 
     /**
-     * What a spreader counts after a contact, as in the table above.
+     * Returns a spreader's count after a contact, as in the table above.
      *
      * @param count what it had counted, 0 to k - 1
      * @param useful whether the other needed the rumor

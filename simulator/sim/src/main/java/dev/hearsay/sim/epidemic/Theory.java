@@ -10,15 +10,15 @@ package dev.hearsay.sim.epidemic;
  */
 public final class Theory {
     /** How far {@link #pushInTime} goes. */
-    public static final int MOST_INTERVALS = 200;
+    public static final int MAX_INTERVALS = 200;
 
     private Theory() {}
 
     /**
-     * How many members are expected to be informed after each round of push: in a round every informed member sends to
-     * {@code fanout} others, all different, chosen at random. The recurrence takes the expected number of one round for the
-     * real one of the next, so that with loss, where chance decides how soon the first members pass it on, it is up to a round
-     * early.
+     * Returns how many members are expected to be informed after each round of push: in a round every informed member
+     * sends to {@code fanout} others, all different, chosen at random. The recurrence takes the expected number of one
+     * round for the real one of the next, so that with loss, where chance decides how soon the first members pass it
+     * on, it is up to a round early.
      *
      * @param rounds 0 or more
      * @return {@code rounds + 1} numbers from 1 to {@code n}; the first, before any round, is 1
@@ -47,7 +47,7 @@ public final class Theory {
      * @param interval above 0, in any unit of time
      * @param latency 0 or more, in the same unit
      * @return times and the expected number of informed members from then on, in turn; the first member is informed at time 0. It ends when less than half a
-     *     member is left, or nobody sends any more, or after {@value #MOST_INTERVALS} intervals
+     *     member is left, or nobody sends any more, or after {@value #MAX_INTERVALS} intervals
      */
     public static double[] pushInTime(int n, int fanout, double loss, int rounds, double interval, double latency) {
         check(n, fanout, loss);
@@ -59,9 +59,9 @@ public final class Theory {
     }
 
     /**
-     * Rounds until push has informed the last member, but for O(1): log n to the base f + 1, to infect about all, and
-     * (ln n) / f, to find the last (Frieze and Grimmett 1985, Pittel 1987 for f = 1). With loss only the share of the f
-     * messages that arrive counts.
+     * Returns the rounds until push has informed the last member, up to O(1): log n to the base f + 1, to infect about
+     * all, and (ln n) / f, to find the last (Frieze and Grimmett 1985, Pittel 1987 for f = 1). With loss only the share
+     * of the f messages that arrive counts.
      */
     public static double pushRounds(int n, int fanout, double loss) {
         check(n, fanout, loss);
@@ -70,8 +70,9 @@ public final class Theory {
     }
 
     /**
-     * Rounds until pull without loss has informed the last member, but for O(1): log n to the base f + 1, and, as the share of
-     * the uninformed is raised to the power f + 1 in each round from then on, log ln n to the same base.
+     * Returns the rounds until pull without loss has informed the last member, up to O(1): log n to the base f + 1,
+     * and, as the share of the uninformed is raised to the power f + 1 in each round from then on, log ln n to the same
+     * base.
      */
     public static double pullRounds(int n, int fanout) {
         check(n, fanout, 0);
@@ -79,9 +80,10 @@ public final class Theory {
     }
 
     /**
-     * Rounds until push-pull without loss has informed the last member, but for O(1). Karp, Schindelhauer, Shenker and Vöcking
-     * (FOCS 2000) have log n to the base 3 for f = 1, as an informed member informs the one it calls and the one that calls it,
-     * and O(log log n) for the last. With fan-out f that base is 2f + 1; the second term here is pull's.
+     * Returns the rounds until push-pull without loss has informed the last member, up to O(1). Karp, Schindelhauer,
+     * Shenker and Vöcking (FOCS 2000) have log n to the base 3 for f = 1, as an informed member informs the one it
+     * calls and the one that calls it, and O(log log n) for the last. With fan-out f that base is 2f + 1; the second
+     * term here is pull's.
      */
     public static double pushPullRounds(int n, int fanout) {
         check(n, fanout, 0);
@@ -107,8 +109,8 @@ public final class Theory {
     }
 
     /**
-     * Share of the members that a rumor never reaches which is pushed {@code traffic} times for each member, whatever decides
-     * when it ends: s = e<sup>-m</sup> (Demers et al. 1987, section 1.4).
+     * Returns the share of the members that a rumor misses if it is pushed {@code traffic} times for each member,
+     * whatever decides when it ends: s = e<sup>-m</sup> (Demers et al. 1987, section 1.4).
      */
     public static double residueOfTraffic(double traffic) {
         return StrictMath.exp(-traffic);

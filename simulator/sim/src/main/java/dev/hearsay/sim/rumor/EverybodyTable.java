@@ -11,8 +11,8 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members, all alive: one table for all nodes, as they all know the same. It holds none of them but makes each when it is asked
- * for: that takes less time than fetching it from a memory that no cache can hold, and no space.
+ * A table of members that are all alive, shared by all nodes. It stores no member, but makes each on demand. That takes
+ * no space, and less time than a cache miss.
  */
 public final class EverybodyTable implements MemberTable {
     private static final int PORT = 7946;
@@ -27,7 +27,7 @@ public final class EverybodyTable implements MemberTable {
     private final byte[] ip = new byte[4];
 
     /**
-     * A table of that many.
+     * Creates a table of that many members.
      *
      * @param nodes 1 to {@value RumorSpread#MAX_NODES}
      */
@@ -35,13 +35,13 @@ public final class EverybodyTable implements MemberTable {
         this.nodes = nodes;
     }
 
-    /** The index of the member that has that address. */
+    /** Returns the index of the member that has that address. */
     public int indexOf(Address address) {
         address.copyIpTo(ip, 0);
         return (ip[1] & 0xFF) << 16 | (ip[2] & 0xFF) << 8 | (ip[3] & 0xFF);
     }
 
-    /** The name of the member with that index: its digits in base 32, the lowest first. */
+    /** Returns the name of the member with that index: its digits in base 32, the lowest first. */
     public String name(int index) {
         for (int i = 0, rest = index; i < digits.length; i++, rest >>>= DIGIT_BITS) {
             digits[i] = (byte) DIGITS.charAt(rest & DIGITS.length() - 1);
@@ -49,7 +49,7 @@ public final class EverybodyTable implements MemberTable {
         return new String(digits, StandardCharsets.ISO_8859_1);
     }
 
-    /** Where the member with that index listens. */
+    /** Returns where the member with that index listens. */
     public Address address(int index) {
         ip[0] = NETWORK;
         ip[1] = (byte) (index >> 16);
@@ -79,7 +79,7 @@ public final class EverybodyTable implements MemberTable {
         return 0;
     }
 
-    /** The index of the member that would have that name; below 0, or beyond the last, if there is none. */
+    /** Returns the index of the member that would have that name; below 0, or beyond the last, if there is none. */
     public static int indexOf(String name) {
         int index = 0;
         for (int i = name.length() - 1; i >= 0; i--) {

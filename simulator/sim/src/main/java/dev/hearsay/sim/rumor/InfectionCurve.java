@@ -7,7 +7,7 @@ import java.util.Arrays;
 public final class InfectionCurve {
     private final long[] times;
 
-    /** Takes the array over: when the first node has heard, the second, and so on. */
+    /** Takes over the array of arrival times, in ascending order. */
     InfectionCurve(long[] times) {
         this.times = times;
     }
@@ -17,7 +17,7 @@ public final class InfectionCurve {
         return times.length;
     }
 
-    /** How many nodes had heard at that moment, in virtual nanoseconds since the rumor began. */
+    /** Returns how many nodes had heard at that moment, in virtual nanoseconds since the rumor began. */
     public int informedAt(long nanos) {
         int low = 0;
         int high = times.length;
@@ -33,7 +33,7 @@ public final class InfectionCurve {
     }
 
     /**
-     * When so many nodes had heard, in virtual nanoseconds since the rumor began.
+     * Returns when that many nodes had heard, in virtual nanoseconds since the rumor began.
      *
      * @throws IllegalArgumentException if the number is not 1 to {@link #informed}
      */

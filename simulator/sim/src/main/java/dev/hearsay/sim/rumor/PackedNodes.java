@@ -6,13 +6,14 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 
 /**
- * The nodes as numbers in an array, which the components of the core take up one after the other: 64 bytes a node. Left out is what has no
- * effect:
+ * The nodes as numbers in an array, 64 bytes each, which the core's components load one at a time. Whatever has no
+ * effect is left out:
  *
  * <ul>
  *   <li>A node that has not heard is no more than its seed. Its gossip ticks find nothing to tell.
  *   <li>A copy that reaches a node which has heard changes nothing but a counter.
- *   <li>What a node remembers of user events is the same for all that have heard, and nobody asks: there are no push/pulls.
+ *   <li>What a node remembers of user events is the same for all that have heard, and nobody asks: there are no
+ *       push/pulls.
  * </ul>
  */
 final class PackedNodes implements Nodes {
@@ -56,7 +57,7 @@ final class PackedNodes implements Nodes {
             shared.counters().count(Counter.USER_EVENTS_REPEATED);
             return 0;
         }
-        // It begins as it did at the start, and so has drawn the same random numbers.
+        // Repeat its start, so that it has drawn the same random numbers.
         begin(node, PacketsOnly.DEAF);
         heard[node] = true;
         shared.events(spreading.dissemination()).onEvent(shared.rumor(), out);

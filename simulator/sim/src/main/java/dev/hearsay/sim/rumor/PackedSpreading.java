@@ -13,18 +13,18 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What spreads a user event in many nodes, which all have the same one and nothing else to spread, at 64 bytes a node instead of a kilobyte: one
- * {@link Dissemination}, {@link Gossip} and {@link Forwarding} that takes up the state of one node after the other from an array of
- * numbers. A simulation of a million nodes waits for memory more than for anything else.
+ * Spreads one user event in many nodes, at 64 bytes a node instead of a kilobyte. A single {@link Dissemination},
+ * {@link Gossip} and {@link Forwarding} load the state of one node after the other from an array of numbers. That
+ * matters because a simulation of a million nodes mostly waits for memory.
  *
- * <p>A node is {@linkplain #begin begun} or {@linkplain #unpack unpacked}, takes one input, and is {@linkplain #pack packed}. Of the table and
- * the configuration all nodes have the same.
+ * <p>A node is {@linkplain #begin begun} or {@linkplain #unpack unpacked}, takes one input, and is {@linkplain #pack
+ * packed}. All nodes share the table and the configuration, and have nothing else to spread.
  */
 final class PackedSpreading {
     private static final int FORWARDING = Prng.STATE_INTS;
     private static final int DISSEMINATION = FORWARDING + Forwarding.STATE_INTS;
 
-    /** How many numbers the state of a node is. */
+    /** The length of a node's state. */
     static final int STATE_INTS = DISSEMINATION + Dissemination.STATE_INTS;
 
     private final Config config;
@@ -40,7 +40,6 @@ final class PackedSpreading {
     private @Nullable Gossip gossip;
     private @Nullable Forwarding forwarding;
 
-    /** Makes what spreads that event, and nothing else, in nodes that share all of this. */
     PackedSpreading(Config config, MemberTable table, Sizes sizes, Counters counters, Message.UserEvent event) {
         this.config = config;
         this.table = table;
@@ -50,14 +49,14 @@ final class PackedSpreading {
         dissemination.copyTo(beginning, 0);
     }
 
-    /** Turns to a node that has not done anything yet. */
+    /** Loads a node that has not done anything yet. */
     void begin(String self, long seed) {
         dissemination.resume(event, beginning, 0);
         turnTo(self, new Prng(seed));
         forwarding = new Forwarding(config, dissemination, gossip());
     }
 
-    /** Turns to a node whose state begins there. */
+    /** Loads the node whose state begins at that index. */
     void unpack(String self, int[] state, int at) {
         dissemination.resume(event, state, at + DISSEMINATION);
         turnTo(self, new Prng(state, at));
@@ -69,7 +68,7 @@ final class PackedSpreading {
         gossip = new Gossip(self, config, table, dissemination, sizes, its);
     }
 
-    /** Puts the state of the node away. Returns whether it still spreads the event. */
+    /** Saves the loaded node's state. Returns whether it still spreads the event. */
     boolean pack(int[] state, int at) {
         Objects.requireNonNull(random).copyTo(state, at);
         forwarding().copyTo(state, at + FORWARDING);
@@ -77,17 +76,14 @@ final class PackedSpreading {
         return dissemination.size() > 0;
     }
 
-    /** That of the node turned to. */
     Dissemination dissemination() {
         return dissemination;
     }
 
-    /** That of the node turned to. */
     Gossip gossip() {
         return Objects.requireNonNull(gossip);
     }
 
-    /** That of the node turned to. */
     Forwarding forwarding() {
         return Objects.requireNonNull(forwarding);
     }

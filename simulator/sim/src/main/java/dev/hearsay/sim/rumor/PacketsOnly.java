@@ -7,10 +7,10 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
 
-/** What spreads rumors opens no streams. */
+/** An outbox without streams, which a rumor never needs. */
 abstract class PacketsOnly implements Outbox {
 
-    /** Takes no notice of anything: for a node that repeats what it has done before. */
+    /** Ignores everything, for a node that repeats what it has done before. */
     static final Outbox DEAF = new PacketsOnly() {
         @Override
         public void send(Address to, Message message) {}

@@ -2,7 +2,10 @@ package dev.hearsay.sim.rumor;
 
 import java.util.Arrays;
 
-/** Sorts numbers that are not negative: by radix where they are many, leaving out the digits in which all are equal. */
+/**
+ * Sorts numbers that are not negative. It uses radix sort if they are many, and skips the digits in which all are
+ * equal.
+ */
 final class RadixSort {
     private static final int FEW = 256;
     private static final int DIGIT_BITS = 11;
@@ -37,7 +40,7 @@ final class RadixSort {
         }
     }
 
-    /** The bits in which any differs from the first. */
+    /** Returns the bits in which any differs from the first. */
     private static long differing(long[] values, int count) {
         long bits = 0;
         for (int i = 1; i < count; i++) {

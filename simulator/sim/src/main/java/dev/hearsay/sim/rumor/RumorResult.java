@@ -6,7 +6,7 @@ package dev.hearsay.sim.rumor;
  * @param nodes how many there are
  * @param fanout to how many others a node sends in a round
  * @param transmitLimit how often a node sends the rumor at most, mail not counted
- * @param informed how many nodes have heard, the one that tells included
+ * @param informed how many nodes have heard, the source included
  * @param lastNanos virtual nanoseconds from the beginning until the last of these heard
  * @param packets sent, those that were lost included
  * @param lost of these, the ones that the network lost
@@ -14,8 +14,8 @@ package dev.hearsay.sim.rumor;
  * @param bytes UDP payload of the packets sent, exactly as the wire format has them
  * @param arrivals packets that arrived, each a copy of the rumor
  * @param timers that came due
- * @param mostSent packets sent by the node that sent most of all but the one that tells
- * @param mostCopies copies that reached the node that got most
+ * @param mostSent the most packets that a node other than the source has sent
+ * @param mostCopies the most copies that any node has received
  * @param traceHash over all packets and timers in their order, with time, place and source: equal hashes, equal runs
  * @param curve how many nodes had heard when
  */
@@ -36,17 +36,17 @@ public record RumorResult(
         long traceHash,
         InfectionCurve curve) {
 
-    /** Inputs that nodes took: packets and timers. */
+    /** Returns the number of inputs that nodes took: packets and timers. */
     public long events() {
         return arrivals + timers;
     }
 
-    /** Nodes that have not heard. */
+    /** Returns the number of nodes that have not heard. */
     public int residue() {
         return nodes - informed;
     }
 
-    /** Packets for each node: Demers' m. */
+    /** Returns packets for each node: Demers' m. */
     public double sentPerNode() {
         return (double) packets / nodes;
     }

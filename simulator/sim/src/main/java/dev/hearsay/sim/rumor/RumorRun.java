@@ -98,7 +98,7 @@ public final class RumorRun {
         return this;
     }
 
-    /** What has happened so far. */
+    /** Returns what has happened so far. */
     public RumorResult result() {
         int mostSent = 0;
         int mostCopies = 0;
@@ -149,7 +149,7 @@ public final class RumorRun {
         return (long) (share * 0x1p32);
     }
 
-    /** What a node does goes onto the wheel. */
+    /** Puts a node's packets and timers onto the wheel. */
     private final class Out extends PacketsOnly {
         private int node;
 

@@ -63,20 +63,20 @@ public final class RumorSpread {
         return this;
     }
 
-    /** To how many others a node sends in a round: see {@link dev.hearsay.core.ConfigBuilder#gossipFanout}. */
+    /** Sets to how many others a node sends in a round: see {@link dev.hearsay.core.ConfigBuilder#gossipFanout}. */
     public RumorSpread fanout(int value) {
         return config(config.toBuilder().gossipFanout(value).build());
     }
 
     /**
-     * How long a node gathers before it forwards; zero: it waits for the gossip tick. See {@link
-     * dev.hearsay.core.ConfigBuilder#forwardDelay}.
+     * Sets how long a node waits before it forwards. With zero it waits for the gossip tick. See
+     * {@link dev.hearsay.core.ConfigBuilder#forwardDelay}.
      */
     public RumorSpread forwardDelay(Duration value) {
         return config(config.toBuilder().forwardDelay(value).build());
     }
 
-    /** What the network does to packets. */
+    /** Sets the network. */
     public RumorSpread network(Network value) {
         network = value;
         return this;
@@ -85,7 +85,7 @@ public final class RumorSpread {
     /**
      * Sets the index of the node that starts the rumor. Default 0.
      *
-     * @throws IllegalArgumentException if it is not
+     * @throws IllegalArgumentException if there is no such node
      */
     public RumorSpread source(int index) {
         Bounds.range("source", index, 0, nodes - 1);
@@ -111,7 +111,7 @@ public final class RumorSpread {
         return this;
     }
 
-    /** With nodes in another form, which must not change anything. */
+    /** Sets another representation of the nodes, which must not change the result. */
     RumorSpread form(Function<Nodes.Shared, Nodes> value) {
         form = value;
         return this;
@@ -138,7 +138,7 @@ public final class RumorSpread {
         return start().untilAllKnow().result();
     }
 
-    /** Bytes of a message that fit into a packet. */
+    /** Returns the length of the longest message that fits into a packet. */
     int longest() {
         return config.packetBytes() - sizes.packetOverhead() - sizes.perCompound() - sizes.perPart();
     }

@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim rumor -members=1000 -format=json"
         })
 final class SimRumorCommand extends SimTask {
-    private static final int MOST_FANOUT = 1_000;
+    private static final int MAX_FANOUT = 1_000;
     private static final double[] SHARES = {0.5, 0.9, 0.99};
 
     @Option(names = "-members", order = 1, paramLabel = "N", description = "How many there are. Default: 1000000.")
@@ -76,7 +76,7 @@ final class SimRumorCommand extends SimTask {
     int run() throws UsageException {
         boolean json = FlagValues.json(format);
         RumorSpread spread = RumorSpread.of(FlagValues.number("-members", members, 2, RumorSpread.MAX_NODES))
-                .fanout(FlagValues.number("-fanout", fanout, 1, MOST_FANOUT))
+                .fanout(FlagValues.number("-fanout", fanout, 1, MAX_FANOUT))
                 .network(Network.fixed(FlagValues.durationOrZero("-latency", latency))
                         .withLoss(share()))
                 .seed(FlagValues.seed("-seed", seed));

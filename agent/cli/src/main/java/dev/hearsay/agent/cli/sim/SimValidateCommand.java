@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim validate --summary --out docs/validation.md"
         })
 final class SimValidateCommand extends SimTask {
-    private static final int MOST_THREADS = 1_024;
+    private static final int MAX_THREADS = 1_024;
     private static final long DEFAULT_SEED = 1;
 
     @Option(
@@ -79,7 +79,7 @@ final class SimValidateCommand extends SimTask {
     int run() throws UsageException, IOException {
         List<Section> sections = sections();
         long number = FlagValues.seed("-seed", seed);
-        int atOnce = FlagValues.number("-threads", threads, 1, MOST_THREADS);
+        int atOnce = FlagValues.number("-threads", threads, 1, MAX_THREADS);
         String page;
         try (ValidationLine line = new ValidationLine(err, Terminal.err(), sections.size(), System::nanoTime);
                 Trials trials = new Trials(quick, number, atOnce, line)) {

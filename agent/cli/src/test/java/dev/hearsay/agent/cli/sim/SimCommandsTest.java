@@ -248,7 +248,7 @@ class SimCommandsTest {
         Files.writeString(json, "{}");
         err.reset();
         assertEquals(1, run("replay", json.toString()));
-        assertTrue(said().startsWith("Error: " + json + ": this is no result of a run"), said());
+        assertTrue(said().startsWith("Error: " + json + ": this is not the result of a run"), said());
     }
 
     @ParameterizedTest

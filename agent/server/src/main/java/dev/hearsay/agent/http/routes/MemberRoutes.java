@@ -85,11 +85,7 @@ final class MemberRoutes {
                         .parameter("limit", "most members to show, 1 to 1000000; all by default")
                         .answers(200, MemberList.class),
                 Route.of(GET, "/v1/members/{name}", "One member", this::member).answers(200, MemberBody.class),
-                Route.of(
-                                POST,
-                                "/v1/members/{name}/force-leave",
-                                "Marks a failed member as left",
-                                this::forceLeave)
+                Route.of(POST, "/v1/members/{name}/force-leave", "Marks a failed member as left", this::forceLeave)
                         .mayTake(ForceLeaveBody.class)
                         .answers(200, ForceLeftBody.class),
                 Route.of(

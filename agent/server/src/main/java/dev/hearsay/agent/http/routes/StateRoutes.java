@@ -128,11 +128,7 @@ final class StateRoutes {
                 Route.of(PUT, "/v1/state/facts/{name}", "Sets a fact of this agent", this::put)
                         .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
-                Route.of(
-                                DELETE,
-                                "/v1/state/facts/{name}",
-                                "Deletes a fact of this agent",
-                                this::delete)
+                Route.of(DELETE, "/v1/state/facts/{name}", "Deletes a fact of this agent", this::delete)
                         .answers(200, WrittenBody.class));
     }
 
