@@ -52,6 +52,9 @@ public final class SimulatedClusters {
     private @Nullable TcpModel tcp;
     private @Nullable InvariantViolation failure;
 
+    /** Sees what links carry, for transcripts. */
+    VirtualConnection.Tap tap = (from, to, chunk) -> {};
+
     SimulatedClusters(SimulatedClustersBuilder builder) {
         this.settings = builder.common();
         this.timeline = new Timeline(

@@ -37,6 +37,11 @@ final class VirtualConnection implements Connection {
     private boolean aborted;
     private final int dropsBefore;
 
+    /** Sees each chunk as it is written, and must leave it unchanged. */
+    interface Tap {
+        void written(SimNode from, SimNode to, ByteBuffer chunk);
+    }
+
     private record Data(int bytes, Runnable onArrival) {}
 
     private VirtualConnection(VirtualProcess process, SimNode remote) {
@@ -85,6 +90,7 @@ final class VirtualConnection implements Connection {
     @Override
     public void write(byte[] prefix, byte[] body, int offset, int length) {
         ByteBuffer chunk = Connection.chunk(prefix, body, offset, length);
+        process.clusters().tap.written(process.node(), remote, chunk);
         send(FRAMING_BYTES + chunk.remaining(), () -> requireNonNull(peer).receive(chunk));
     }
 

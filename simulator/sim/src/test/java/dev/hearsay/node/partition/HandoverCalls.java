@@ -1,0 +1,46 @@
+package dev.hearsay.node.partition;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Puts the requests of a handover and their replies into words, for transcripts. */
+public final class HandoverCalls {
+    private HandoverCalls() {}
+
+    /** A request in words, and how to read its reply. */
+    public record Described(String text, Function<byte[], String> reply) {}
+
+    /** Returns null for a request that decides nothing about a partition. */
+    public static Described describe(String name, byte[] payload) {
+        if (name.startsWith(Routes.INVENTORY)) {
+            return new Described("inventory, I have " + items(payload), reply -> "has " + items(reply));
+        }
+        if (name.startsWith(Routes.TAKE)) {
+            return new Described(
+                    "take " + items(payload),
+                    reply -> reply.length == 0
+                            ? "refuses"
+                            : "gives \"" + new String(reply, 1, reply.length - 1, UTF_8) + "\"");
+        }
+        if (name.equals(Routes.RELAY.name())) {
+            ByteBuffer in = ByteBuffer.wrap(payload);
+            return new Described("relay to " + Texts.read(in), reply -> "relayed");
+        }
+        return null;
+    }
+
+    /** Returns, for example, {@code [p0 none, p1 v2 active]}, where v2 has been handed over twice. */
+    private static String items(byte[] inventory) {
+        return Inventory.CODEC.decode(inventory).items().stream()
+                .map(item -> "p" + item.partition()
+                        + (item.lineage().equals(Lineage.NONE)
+                                ? " none"
+                                : " v" + item.lineage().handovers())
+                        + (item.active() ? " active" : "")
+                        + (item.reserved() ? " reserved" : ""))
+                .collect(Collectors.joining(", ", "[", "]"));
+    }
+}
