@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import dev.hearsay.api.Cluster.Listener;
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Callbacks;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param event what the node said
  * @param query how to answer it, if it is a query: the same for all listeners, as there is one answer
  */
-record ListenerEvent(Event event, @Nullable ReceivedQuery query) {
+record ListenerEvent(Event event, @Nullable IncomingQuery query) {
     /** Whether it concerns an application at all. */
     static boolean concerns(Event event) {
         return event instanceof Event.MemberEvent

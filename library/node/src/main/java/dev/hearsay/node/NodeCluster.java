@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
@@ -24,15 +25,16 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.FallbackExecutor;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RejectedCalls;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
-import dev.hearsay.node.join.JoinRun;
-import dev.hearsay.node.join.RetryJoin;
+import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame;
@@ -40,14 +42,14 @@ import dev.hearsay.node.link.Links;
 import dev.hearsay.node.partition.Host;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.Figures;
-import dev.hearsay.node.runtime.MemberView;
+import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.ReachAdvice;
 import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.node.runtime.Readings;
+import dev.hearsay.node.serf.SerfLayer;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.wire.Capability;
@@ -59,14 +61,13 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
@@ -86,10 +87,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** What drives the node. */
     protected final D driver;
 
-    private final ClusterKeys keys;
     private final SerfLayer serf;
-    private final RetryJoin retryJoin;
-    private final Queue<CompletableFuture<JoinResult>> joins = new ConcurrentLinkedQueue<>();
+    private final Members members;
+    private final Joins joins;
+    private final Features features;
+    private final FeatureContext context = new Context();
     private final NodeSharedState state;
     private final List<ListenerQueue<ListenerEvent>> listeners = new CopyOnWriteArrayList<>();
     /** What slow listeners have missed. */
@@ -105,13 +107,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** What callers wait for; fails when the node stops first. */
     private final Promises promises;
 
-    private volatile @Nullable MemberView view;
     private volatile @Nullable NodePartitions partitions;
 
     /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
     private volatile @Nullable NodeServices services;
 
-    private volatile @Nullable Links links;
     private volatile @Nullable Requests requests;
     private volatile @Nullable NodeTopics topics;
 
@@ -139,10 +139,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
-        this.keys = new ClusterKeys(this, driver, setup);
-        this.serf = new SerfLayer(this, keys, new NameVotes(this, driver));
-        this.retryJoin = new RetryJoin(setup, driver, this::resolve, this::onExecutor);
-        this.state = new NodeSharedState(this, setup.state(), parts.store());
+        this.members = new Members(driver);
+        this.serf = new SerfLayer(context, listenerDropped);
+        this.joins = new Joins(setup, driver, promises, this::resolve);
+        StateStore store = parts.store();
+        this.features = FeatureList.of(context, this::dial, this::checkRunner, store, this::stats, this::receiver);
+        this.state = new NodeSharedState(this, setup.state(), store);
     }
 
     // ---- what drivers differ in
@@ -187,45 +189,32 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public ClusterMember self() {
-        return ApiConversion.toApi(driver.snapshot().self());
+        return members.self();
     }
 
     @Override
     public List<ClusterMember> members() {
-        return currentView().ordered();
+        return members.all();
     }
 
     @Override
     public Optional<ClusterMember> member(String name) {
-        return currentView().find(requireNonNull(name, "name is null"));
+        return members.find(requireNonNull(name, "name is null"));
     }
 
     @Override
     public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
-        List<Seed> parsed = Seed.parse(checkSeeds(seeds), setup.port());
-        CompletableFuture<JoinResult> result = promise();
-        JoinRun run = new JoinRun(driver, setup, parsed, replay, done -> complete(result, done));
-        result.whenComplete((done, failure) -> {
-            if (failure != null) {
-                driver.execute(run::abandon);
-            }
-        });
-        joins.removeIf(CompletableFuture::isDone);
-        joins.add(result);
-        command(() -> run.start(this::resolve));
-        return result;
+        return joins.join(seeds, replay);
     }
 
     /** Whether the node may not have met the cluster yet; any thread. */
     private boolean joining() {
-        return retryJoin.inFirstRound()
-                || joins.stream().anyMatch(join -> !join.isDone())
-                || (partitions != null && partitions.held());
+        return joins.underWay() || (partitions != null && partitions.held());
     }
 
     @Override
     public void seeds(Seeds seeds) {
-        command(retryJoin.begin(requireNonNull(seeds, "seeds is null")));
+        joins.seeds(seeds);
     }
 
     @Override
@@ -394,7 +383,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public Keys keys() {
-        return keys;
+        return serf.keys();
     }
 
     @Override
@@ -463,16 +452,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** Returns the links to other members, which belong to the loop. Any thread. */
     protected final Links links() {
-        Links made = links;
-        if (made != null) {
-            return made;
-        }
-        synchronized (setup) {
-            if (links == null) {
-                links = new Links(driver, setup, this::dial, this::receiver);
-            }
-            return links;
-        }
+        return features.get(FeatureList.LinkFeature.class).links();
     }
 
     private Links.Receiver receiver(Frame.Kind kind) {
@@ -530,16 +510,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public CompletableFuture<Optional<Duration>> roundTrip(String one, String other) {
         requireNonNull(one, "one is null");
         requireNonNull(other, "other is null");
-        return ask((node, now) -> estimate(node, one, other));
-    }
-
-    /** On the loop: the round trip between two members, if their coordinates tell it. */
-    static Optional<Duration> estimate(Node node, String one, String other) {
-        Coordinate from = node.coordinate(one);
-        Coordinate to = node.coordinate(other);
-        return from == null || to == null || !from.compatible(to)
-                ? Optional.empty()
-                : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
+        return ask((node, now) -> Figures.roundTrip(node, one, other));
     }
 
     @Override
@@ -562,9 +533,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     final <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
-        CompletableFuture<T> result = promise();
-        command(() -> driver.turn((node, now, out) -> complete(result, question.apply(node, now))));
-        return result;
+        return promises.ask(question);
     }
 
     @Override
@@ -587,9 +556,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public final Map<String, Object> figures() {
         Map<String, Object> figures =
                 Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
-        if (links != null) {
-            links.counters().addTo(figures);
-        }
+        features.addFigures(figures);
         if (topics != null) {
             topics.router().addFigures(figures);
         }
@@ -640,20 +607,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return setup.name() + " at " + driver.snapshot().self().address() + (closed.isDone() ? " (closed)" : "");
     }
 
-    private MemberView currentView() {
-        // Two readers may both convert a new snapshot: harmless, and cheaper than a lock for all.
-        MemberView current = MemberView.of(driver.snapshot(), view);
-        view = current;
-        return current;
-    }
-
     /** Has the loop do something, unless the node has stopped: then the caller's promise fails. */
     protected final void command(Runnable action) {
-        driver.execute(() -> {
-            if (!driver.stopped()) {
-                action.run();
-            }
-        });
+        driver.command(action);
     }
 
     /** A future that a caller waits for; it fails when the node is or becomes closed. */
@@ -691,33 +647,14 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return state;
     }
 
-    final SerfLayer serf() {
-        return serf;
-    }
-
     /** Has the node do something that it may refuse, by throwing; completes when it has. */
     protected final CompletableFuture<Void> attempt(NodeLoop.Input input) {
-        CompletableFuture<Void> result = promise();
-        command(() -> {
-            if (attempt(result, input)) {
-                complete(result, null);
-            }
-        });
-        return result;
+        return promises.attempt(input);
     }
 
     /** The same on the loop; returns whether the node has done it, and else fails the promise. */
     protected final boolean attempt(CompletableFuture<?> promise, NodeLoop.Input input) {
-        boolean[] refused = new boolean[1];
-        driver.turn((node, now, out) -> {
-            try {
-                input.apply(node, now, out);
-            } catch (IllegalArgumentException | IllegalStateException e) {
-                refused[0] = true;
-                fail(promise, e);
-            }
-        });
-        return !refused[0];
+        return promises.attempt(promise, input);
     }
 
     /** The same tags, if there is no null in them: whoever gives one wants to know where it is. */
@@ -729,10 +666,72 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return tags;
     }
 
-    /** The same seeds, likewise. */
-    private static Collection<String> checkSeeds(Collection<String> seeds) {
-        requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
-        return seeds;
+    /** The narrow view that features get of this node. */
+    private final class Context implements FeatureContext {
+        @Override
+        public NodeSetup setup() {
+            return setup;
+        }
+
+        @Override
+        public NodeLoop loop() {
+            return driver;
+        }
+
+        @Override
+        public Members members() {
+            return members;
+        }
+
+        @Override
+        public Callbacks callbacks() {
+            return callbacks;
+        }
+
+        @Override
+        public Promises promises() {
+            return promises;
+        }
+
+        @Override
+        public Links links() {
+            return NodeCluster.this.links();
+        }
+
+        @Override
+        public NavigableMap<EntryId, Entry> entries() {
+            return state.entries();
+        }
+
+        @Override
+        public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
+            return NodeCluster.this.request(member, type, payload);
+        }
+
+        @Override
+        public <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+            return onRequestAsync(type, handler);
+        }
+
+        @Override
+        public <F> F feature(Class<F> type) {
+            return features.get(type);
+        }
+
+        @Override
+        public <F> @Nullable F started(Class<F> type) {
+            return features.started(type);
+        }
+
+        @Override
+        public boolean joining() {
+            return joins.underWay();
+        }
+
+        @Override
+        public boolean closed() {
+            return closed.isDone();
+        }
     }
 
     /** Takes what the node says, on its loop: some of it is for the application's listeners, the rest for a part of this. */
@@ -766,9 +765,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
         @Override
         public void onEvents(List<Event> events) {
-            if (links != null) {
-                links.onEvents(events);
-            }
+            features.onEvents(events);
             if (services != null) {
                 services.onEvents(events);
             }
@@ -784,7 +781,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 if (event instanceof Event.ReachChanged changed) {
                     ReachAdvice.tell(name(), changed, driver.snapshot().live());
                 }
-                ReceivedQuery query = serf.on(event);
+                IncomingQuery query = serf.on(event);
                 if (query != null || ListenerEvent.concerns(event)) {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
@@ -798,7 +795,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             }
             tell(news);
             onAllSaid();
-            retryJoin.onChange();
+            joins.onChange();
         }
 
         private void tell(List<ListenerEvent> news) {
@@ -811,10 +808,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             shutdown.onStopped();
             CompletableFuture<Void> released =
                     partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
+            CompletableFuture<Void> stopped = features.stop();
             promises.close();
-            if (links != null) {
-                links.stop();
-            }
             if (requests != null) {
                 requests.stop();
             }
@@ -826,6 +821,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             }
             onStop().thenCombine(state.close(), (a, b) -> b)
                     .thenCombine(released, (a, b) -> b)
+                    .thenCombine(stopped, (a, b) -> b)
                     .thenRun(rejected::close)
                     .thenCompose(ignored -> onClosed())
                     .thenRun(() -> {

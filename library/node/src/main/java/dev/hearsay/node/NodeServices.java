@@ -14,6 +14,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.service.Catalog;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.Listing;
@@ -132,7 +133,7 @@ final class NodeServices implements Services {
         if (member.equals(cluster.name())) {
             return Long.MIN_VALUE;
         }
-        return NodeCluster.estimate(node, cluster.name(), member)
+        return Figures.roundTrip(node, cluster.name(), member)
                 .map(Duration::toNanos)
                 .orElse(Long.MAX_VALUE);
     }

@@ -1,5 +1,6 @@
 package dev.hearsay.node.callback;
 
+import dev.hearsay.core.Node;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.Map;
 import java.util.Objects;
@@ -9,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,38 @@ public final class Promises {
             promise.completeExceptionally(closedFailure());
         }
         return promise;
+    }
+
+    /** Reads from the node on its loop, and completes with the answer. */
+    public <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
+        CompletableFuture<T> result = make();
+        loop.command(() -> loop.turn((node, now, out) -> complete(result, question.apply(node, now))));
+        return result;
+    }
+
+    /** Gives the node an input that it may refuse by throwing. The future fails with the refusal. */
+    public CompletableFuture<Void> attempt(NodeLoop.Input input) {
+        CompletableFuture<Void> result = make();
+        loop.command(() -> {
+            if (attempt(result, input)) {
+                complete(result, null);
+            }
+        });
+        return result;
+    }
+
+    /** On the loop: returns whether the node has taken the input. If it has refused, the promise fails. */
+    public boolean attempt(CompletableFuture<?> promise, NodeLoop.Input input) {
+        boolean[] refused = new boolean[1];
+        loop.turn((node, now, out) -> {
+            try {
+                input.apply(node, now, out);
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                refused[0] = true;
+                fail(promise, e);
+            }
+        });
+        return !refused[0];
     }
 
     /** The node has stopped: nothing that was promised comes any more. */

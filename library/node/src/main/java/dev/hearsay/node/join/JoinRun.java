@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * One call of join: all seeds are looked up at once, every address is tried as soon as it is known and there is room, and
  * each gets a result. Everything on the loop.
  */
-public final class JoinRun {
+final class JoinRun {
     /** Stands where an address needed no attempt. */
     private static final JoinResult.Seed NEEDLESS = new JoinResult.Seed("", "", false, 0, "");
 
@@ -65,7 +65,7 @@ public final class JoinRun {
      * @param replay whether to hear user events that the seeds remember
      * @param onDone gets the result, unless the run is abandoned before
      */
-    public JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<JoinResult> onDone) {
+    JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<JoinResult> onDone) {
         this(loop, setup, seeds, replay, onDone, Integer.MAX_VALUE, address -> false);
     }
 
@@ -104,7 +104,7 @@ public final class JoinRun {
      * @param resolver the addresses of a seed, at least one; fails with {@link Seed.Unresolved} if there are none
      */
     @SuppressWarnings("FutureReturnValueIgnored") // What a lookup brings is taken over by resolved().
-    public void start(Function<Seed, CompletableFuture<List<Address>>> resolver) {
+    void start(Function<Seed, CompletableFuture<List<Address>>> resolver) {
         lookUpDeadline = loop.schedule(this::lookUpTimedOut, lookUpNanos);
         for (int i = 0; i < seeds.size(); i++) {
             int index = i;
@@ -115,7 +115,7 @@ public final class JoinRun {
     }
 
     /** Gives up what is still under way; {@code onDone} is not called any more. */
-    public void abandon() {
+    void abandon() {
         end();
         for (long attempt : new ArrayList<>(attempts)) {
             loop.abandonJoin(attempt);

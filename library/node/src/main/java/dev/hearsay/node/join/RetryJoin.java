@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * <p>Everything on the loop. One round after the other, with a pause between them that is a little different each time, so that
  * nodes which started together do not ask together.
  */
-public final class RetryJoin {
+final class RetryJoin {
     /** So many addresses are tried first, and so many more each half second: a thousand nodes that start together ask the same seeds. */
     static final int FEW = 3;
 
@@ -61,7 +61,7 @@ public final class RetryJoin {
      * @param resolver as {@link JoinRun#start} takes it
      * @param executor where the application is called
      */
-    public RetryJoin(
+    RetryJoin(
             NodeSetup setup,
             NodeLoop loop,
             Function<Seed, CompletableFuture<List<Address>>> resolver,
@@ -79,7 +79,7 @@ public final class RetryJoin {
      *
      * @throws IllegalArgumentException if a seed cannot be understood
      */
-    public Runnable begin(Seeds wanted) {
+    Runnable begin(Seeds wanted) {
         List<Seed> understood = Seed.parse(wanted.addresses(), setup.port());
         return () -> {
             if (round != null) {
@@ -96,12 +96,12 @@ public final class RetryJoin {
     }
 
     /** Whether the seeds are being asked for the first time; any thread. */
-    public boolean inFirstRound() {
+    boolean inFirstRound() {
         return firstRound;
     }
 
     /** The members have changed: whoever is alone all at once does not wait as long as one in company. */
-    public void onChange() {
+    void onChange() {
         if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
             aloneSince = loop.nanoTime();
             told = false;

@@ -8,7 +8,6 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
@@ -60,11 +59,17 @@ public final class Links {
     private long uses;
 
     /** Opens nothing yet. The factory is asked when the first frame of a kind arrives. Any thread. */
-    public Links(NodeLoop loop, NodeSetup setup, Connection.Dialer dialer, Function<Frame.Kind, Receiver> factory) {
+    public Links(
+            NodeLoop loop,
+            String self,
+            MessageConfig config,
+            long handshakeNanos,
+            Connection.Dialer dialer,
+            Function<Frame.Kind, Receiver> factory) {
         this.loop = loop;
-        this.self = setup.name();
-        this.config = setup.messages();
-        this.handshakeNanos = setup.config().streamTimeoutNanos();
+        this.self = self;
+        this.config = config;
+        this.handshakeNanos = handshakeNanos;
         this.dialer = dialer;
         this.factory = factory;
     }
@@ -133,11 +138,6 @@ public final class Links {
     /** Closes all links without telling the receivers. */
     public void stop() {
         List.copyOf(all).forEach(Link::close);
-    }
-
-    /** Returns the counters. Any thread. */
-    public Counters<?> counters() {
-        return counters;
     }
 
     private Address addressOf(String name) {

@@ -14,10 +14,12 @@ import dev.hearsay.core.state.StateVitals;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.WireConfig;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -95,6 +97,15 @@ public final class Figures {
             node.phi(name, now).ifPresent(each -> phi.put(name, each));
         }
         return phi;
+    }
+
+    /** Estimates the round trip between two members, if their coordinates tell it. */
+    public static Optional<Duration> roundTrip(Node node, String one, String other) {
+        Coordinate from = node.coordinate(one);
+        Coordinate to = node.coordinate(other);
+        return from == null || to == null || !from.compatible(to)
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
     }
 
     /** Where members are in the network, of those of which that is known. */

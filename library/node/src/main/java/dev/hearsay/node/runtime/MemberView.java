@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The members of one snapshot in the form the application sees. What did not change since the view before is taken from
  * there, so that tags are decoded once per change of a member. Immutable.
  */
-public final class MemberView {
+final class MemberView {
     private static final MemberView EMPTY = new MemberView(-1, new Member[0], List.of());
 
     private final long version;
@@ -30,7 +30,7 @@ public final class MemberView {
     }
 
     /** The view of the snapshot; {@code before} itself if it is already that. */
-    public static MemberView of(PublishedView snapshot, @Nullable MemberView before) {
+    static MemberView of(PublishedView snapshot, @Nullable MemberView before) {
         MemberView last = before == null ? EMPTY : before;
         return last.version == snapshot.version() ? last : last.updated(snapshot);
     }
@@ -51,12 +51,12 @@ public final class MemberView {
     }
 
     /** Everybody, ordered by name. */
-    public List<ClusterMember> ordered() {
+    List<ClusterMember> ordered() {
         return ordered;
     }
 
     /** The member with that name. */
-    public Optional<ClusterMember> find(String name) {
+    Optional<ClusterMember> find(String name) {
         int from = 0;
         int to = ordered.size();
         while (from < to) {

@@ -26,6 +26,15 @@ public interface NodeLoop {
     /** Runs the action on the loop, later if this is the loop; any thread. Nothing happens if the loop has ended. */
     void execute(Runnable action);
 
+    /** Like {@link #execute}, but skips the action if the node has stopped by then; any thread. */
+    default void command(Runnable action) {
+        execute(() -> {
+            if (!stopped()) {
+                action.run();
+            }
+        });
+    }
+
     /**
      * Runs the action after that time, on the loop.
      *

@@ -1,5 +1,7 @@
-package dev.hearsay.node;
+package dev.hearsay.node.serf;
 
+import dev.hearsay.api.IncomingQuery;
+import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
@@ -7,6 +9,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.query.Question;
 import dev.hearsay.core.query.Replies;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.wire.QueryFilters;
 import java.util.HashMap;
 import java.util.List;
@@ -20,21 +23,29 @@ import org.jspecify.annotations.Nullable;
  * What Serf adds to a node: the queries it asks, and Serf's own queries, which the application does not see. On the loop,
  * unless said otherwise.
  */
-final class SerfLayer {
-    private final NodeCluster<?> cluster;
+public final class SerfLayer {
+    private final FeatureContext context;
+    private final AtomicLong dropped;
     private final ClusterKeys keys;
     private final NameVotes votes;
     private final Map<Long, PendingQuery> pending = new HashMap<>();
     private final AtomicLong lastNumber = new AtomicLong();
 
-    SerfLayer(NodeCluster<?> cluster, ClusterKeys keys, NameVotes votes) {
-        this.cluster = cluster;
-        this.keys = keys;
-        this.votes = votes;
+    /** The counter takes the events that slow listeners miss. */
+    public SerfLayer(FeatureContext context, AtomicLong dropped) {
+        this.context = context;
+        this.dropped = dropped;
+        this.keys = new ClusterKeys(context, this, dropped);
+        this.votes = new NameVotes(context);
+    }
+
+    /** Returns the operations on the keys of all members; any thread. */
+    public Keys keys() {
+        return keys;
     }
 
     /** Asks the members, for an application; any thread. */
-    CompletableFuture<QueryResult> ask(QueryRequest request, QueryListener listener) {
+    public CompletableFuture<QueryResult> ask(QueryRequest request, QueryListener listener) {
         boolean reachability =
                 request.name().equals(Replies.PING) && request.payload().length() == 0;
         if (request.name().startsWith(Replies.INTERNAL) && !reachability) {
@@ -59,10 +70,10 @@ final class SerfLayer {
     }
 
     private CompletableFuture<QueryResult> ask(Question question, QueryListener listener) {
-        CompletableFuture<QueryResult> result = cluster.promise();
+        CompletableFuture<QueryResult> result = context.promises().make();
         // Whoever has a listener finds that it has heard everything when the result is there.
         Consumer<QueryResult> onEnd =
-                listener == QueryListener.SILENT ? all -> cluster.complete(result, all) : result::complete;
+                listener == QueryListener.SILENT ? all -> context.promises().complete(result, all) : result::complete;
         ask(question, listener, result, onEnd);
         return result;
     }
@@ -76,15 +87,15 @@ final class SerfLayer {
     void ask(Question question, QueryListener listener, CompletableFuture<?> result, Consumer<QueryResult> onEnd) {
         long number = lastNumber.incrementAndGet();
         PendingQuery query = new PendingQuery(
-                cluster.driver, listener, onEnd, cluster.callbacks().behindFutures(), cluster.listenerDropped);
+                context.loop(), listener, onEnd, context.callbacks().behindFutures(), dropped);
         var unused = result.whenComplete((any, failure) -> {
             if (failure != null) {
-                cluster.command(() -> abandon(number));
+                context.loop().command(() -> abandon(number));
             }
         });
-        cluster.command(() -> {
+        context.loop().command(() -> {
             pending.put(number, query);
-            cluster.attempt(result, (node, now, out) -> node.ask(number, question, now, out));
+            context.promises().attempt(result, (node, now, out) -> node.ask(number, question, now, out));
         });
     }
 
@@ -92,12 +103,12 @@ final class SerfLayer {
         PendingQuery query = pending.remove(number);
         if (query != null) {
             query.abandon();
-            cluster.driver.turn((node, now, out) -> node.cancelQuery(number));
+            context.loop().turn((node, now, out) -> node.cancelQuery(number));
         }
     }
 
     /** What the node said, if it is about Serf's layer. Returns the query that concerns the application, or null. */
-    @Nullable ReceivedQuery on(Event event) {
+    public @Nullable IncomingQuery on(Event event) {
         if (event instanceof Event.QueryAcked ack) {
             PendingQuery query = pending.get(ack.number());
             if (query != null) {
@@ -116,7 +127,7 @@ final class SerfLayer {
         } else if (event instanceof Event.NameConflict conflict) {
             votes.onConflict(conflict, this);
         } else if (event instanceof Event.QueryAsked asked) {
-            ReceivedQuery query = new ReceivedQuery(cluster, asked);
+            ReceivedQuery query = new ReceivedQuery(context, asked);
             if (!asked.name().startsWith(Replies.INTERNAL)) {
                 return query;
             }

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.serf;
 
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryResult;
@@ -9,6 +9,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.query.NameVote;
 import dev.hearsay.core.query.Question;
 import dev.hearsay.core.query.Replies;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.ConflictMessages;
@@ -29,23 +30,23 @@ final class NameVotes {
     private static final Logger log = LoggerFactory.getLogger(NameVotes.class);
     private static final String CONFLICT = Replies.INTERNAL + "conflict";
 
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
     private final NodeLoop driver;
 
-    NameVotes(NodeCluster<?> cluster, NodeLoop driver) {
-        this.cluster = cluster;
-        this.driver = driver;
+    NameVotes(FeatureContext context) {
+        this.context = context;
+        this.driver = context.loop();
     }
 
     /** Somebody claims a name from another address: asks the others if it is this node's. */
     void onConflict(Event.NameConflict conflict, SerfLayer serf) {
-        if (!conflict.member().name().equals(cluster.name())) {
+        if (!conflict.member().name().equals(context.name())) {
             return;
         }
-        Bytes name = Bytes.adopt(cluster.name().getBytes(StandardCharsets.UTF_8));
-        CompletableFuture<Void> counted = cluster.promise();
+        Bytes name = Bytes.adopt(context.name().getBytes(StandardCharsets.UTF_8));
+        CompletableFuture<Void> counted = context.promises().make();
         serf.ask(new Question(CONFLICT, name, List.of(), false, 0, 0), QueryListener.SILENT, counted, result -> {
-            cluster.complete(counted, null);
+            context.promises().complete(counted, null);
             driver.execute(() -> count(result));
         });
     }
@@ -59,7 +60,7 @@ final class NameVotes {
                     said.add(address);
                 }
             } catch (WireException e) {
-                log.debug("an answer about the name '{}' cannot be read", cluster.name(), e);
+                log.debug("an answer about the name '{}' cannot be read", context.name(), e);
             }
         }
         Member self = driver.snapshot().self();
@@ -75,7 +76,7 @@ final class NameVotes {
             return false;
         }
         String name = new String(query.payload().toArray(), StandardCharsets.UTF_8);
-        if (!name.equals(cluster.name())) {
+        if (!name.equals(context.name())) {
             Bytes answer = driver.snapshot().members().stream()
                     .filter(member -> member.name().equals(name))
                     .findFirst()

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.serf;
 
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryResult;

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.serf;
 
 import static java.util.Objects.requireNonNull;
 
@@ -13,6 +13,7 @@ import dev.hearsay.core.query.Question;
 import dev.hearsay.core.query.Replies;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.GossipKey;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,15 +53,18 @@ final class ClusterKeys implements Keys {
 
     private static final String NO_KEYRING = "No keyring to modify (encryption not enabled)";
 
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
+    private final SerfLayer serf;
     private final NodeLoop driver;
     private final @Nullable KeyringStore store;
     private final int answerBytes;
     private final ListenerQueue<IncomingQuery> requests;
 
-    ClusterKeys(NodeCluster<?> cluster, NodeLoop driver, NodeSetup setup) {
-        this.cluster = cluster;
-        this.driver = driver;
+    ClusterKeys(FeatureContext context, SerfLayer serf, AtomicLong dropped) {
+        NodeSetup setup = context.setup();
+        this.serf = serf;
+        this.context = context;
+        this.driver = context.loop();
         this.store = setup.keyringStore();
         this.answerBytes = setup.serf().answerBytes();
         this.requests = new ListenerQueue<>(
@@ -67,7 +72,7 @@ final class ClusterKeys implements Keys {
                 any -> 1,
                 Replies.MAX_WAITING,
                 new Callbacks(setup.fallback(), setup.callbacks().failures()),
-                cluster.listenerDropped,
+                dropped,
                 () -> {});
     }
 
@@ -93,13 +98,12 @@ final class ClusterKeys implements Keys {
 
     private CompletableFuture<KeyResult> ask(String name, Bytes payload) {
         int members = driver.snapshot().live();
-        CompletableFuture<KeyResult> result = cluster.promise();
-        cluster.serf()
-                .ask(
-                        new Question(name, payload, List.of(), false, 0, 0),
-                        QueryListener.SILENT,
-                        result,
-                        all -> cluster.complete(result, sumUp(members, all)));
+        CompletableFuture<KeyResult> result = context.promises().make();
+        serf.ask(
+                new Question(name, payload, List.of(), false, 0, 0),
+                QueryListener.SILENT,
+                result,
+                all -> context.promises().complete(result, sumUp(members, all)));
         return result;
     }
 
@@ -143,12 +147,12 @@ final class ClusterKeys implements Keys {
         try {
             answer = answer(query);
         } catch (WireException | IOException | RuntimeException e) {
-            log.warn("node '{}' could not do what {} wants: {}", cluster.name(), query, e.getMessage());
+            log.warn("node '{}' could not do what {} wants: {}", context.name(), query, e.getMessage());
             answer = failed(String.valueOf(e.getMessage()));
         }
         var unused = query.respond(KeyMessages.answer(answer).toArray()).whenComplete((done, failure) -> {
             if (failure != null) {
-                log.warn("node '{}' did not answer {}: {}", cluster.name(), query, failure.getMessage());
+                log.warn("node '{}' did not answer {}: {}", context.name(), query, failure.getMessage());
             }
         });
     }
@@ -178,7 +182,7 @@ final class ClusterKeys implements Keys {
                 return failed("Unknown query '" + query.name() + "'");
             }
         }
-        log.info("node '{}' has done what {} wants", cluster.name(), query);
+        log.info("node '{}' has done what {} wants", context.name(), query);
         return new KeyMessages.Answer(List.of(), "", "", true);
     }
 

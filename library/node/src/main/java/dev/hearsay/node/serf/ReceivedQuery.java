@@ -1,23 +1,24 @@
-package dev.hearsay.node;
+package dev.hearsay.node.serf;
 
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.node.feature.FeatureContext;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /** A query that this node is to answer. */
 final class ReceivedQuery implements IncomingQuery {
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
     private final Event.QueryAsked asked;
     private final long deadline;
 
-    ReceivedQuery(NodeCluster<?> cluster, Event.QueryAsked asked) {
-        this.cluster = cluster;
+    ReceivedQuery(FeatureContext context, Event.QueryAsked asked) {
+        this.context = context;
         this.asked = asked;
-        this.deadline = cluster.driver.nanoTime() + asked.nanos();
+        this.deadline = context.loop().nanoTime() + asked.nanos();
     }
 
     @Override
@@ -42,18 +43,18 @@ final class ReceivedQuery implements IncomingQuery {
 
     @Override
     public Duration remaining() {
-        return Duration.ofNanos(Math.max(0, deadline - cluster.driver.nanoTime()));
+        return Duration.ofNanos(Math.max(0, deadline - context.loop().nanoTime()));
     }
 
     @Override
     public CompletableFuture<Void> respond(byte[] payload) {
         Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
-        return cluster.attempt((node, now, out) -> {
+        return context.promises().attempt((node, now, out) -> {
             try {
                 node.answer(asked.time(), asked.id(), content, now, out);
             } catch (IllegalArgumentException tooLong) {
                 // Few handlers look at the future, and the member that asks sees only silence.
-                cluster.callbacks().failures().failed(this, tooLong);
+                context.callbacks().failures().failed(this, tooLong);
                 throw tooLong;
             }
         });

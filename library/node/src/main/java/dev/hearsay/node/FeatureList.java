@@ -1,0 +1,64 @@
+package dev.hearsay.node;
+
+import dev.hearsay.core.Event;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.link.Frame.Kind;
+import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.state.StateStore;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The capabilities of a node, one line each. A feature may use those above it. */
+final class FeatureList {
+    private FeatureList() {}
+
+    /** Lists the features, and starts none. The other parameters are what single features need beyond the context. */
+    static Features of(
+            FeatureContext node,
+            Connection.Dialer dialer,
+            Supplier<CheckRunner> checks,
+            @Nullable StateStore store,
+            Supplier<Map<String, String>> stats,
+            java.util.function.Function<Kind, Links.Receiver> receivers) {
+        Features all = new Features(node);
+        all.add(
+                LinkFeature.class,
+                context -> new LinkFeature(links(context.loop(), context.setup(), dialer, receivers)));
+        return all;
+    }
+
+    private static Links links(
+            NodeLoop loop,
+            NodeSetup setup,
+            Connection.Dialer dialer,
+            java.util.function.Function<Kind, Links.Receiver> receivers) {
+        return new Links(loop, setup.name(), setup.messages(), setup.config().streamTimeoutNanos(), dialer, receivers);
+    }
+
+    /** Links are part of every feature's context, so they do not know {@link Feature} themselves. */
+    record LinkFeature(Links links) implements Feature {
+        @Override
+        public void onEvents(List<Event> events) {
+            links.onEvents(events);
+        }
+
+        @Override
+        public void addFigures(Map<String, Object> figures) {
+            links.counters.addTo(figures);
+        }
+
+        @Override
+        public CompletableFuture<Void> stop() {
+            links.stop();
+            return Feature.super.stop();
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package dev.hearsay.node.feature;
+
+import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.message.RequestHandler;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.Members;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** All that a {@link Feature} may use of its node. Any thread may call these methods, unless one says otherwise. */
+public interface FeatureContext {
+    /** Returns the node's settings. */
+    NodeSetup setup();
+
+    /** Returns the node's name. */
+    default String name() {
+        return setup().name();
+    }
+
+    /** Returns the loop, which is a feature's only thread, clock and timer. */
+    NodeLoop loop();
+
+    /** Returns the member list as the application sees it. */
+    Members members();
+
+    /** Returns where the application's listeners run. */
+    Callbacks callbacks();
+
+    /** Returns the maker of the futures that the application gets. */
+    Promises promises();
+
+    /** Returns the links to other members, which belong to the loop. */
+    Links links();
+
+    /** On the loop: returns the entries of shared state, with the changes of this turn. Writes go through a turn. */
+    NavigableMap<EntryId, Entry> entries();
+
+    /** Sends a request, as {@link dev.hearsay.api.Cluster#request} does. */
+    <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);
+
+    /** Handles requests, as {@link dev.hearsay.api.Cluster#onRequestAsync} does. */
+    <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler);
+
+    /** Returns another feature, and starts it if this is its first use. */
+    <F> F feature(Class<F> type);
+
+    /** Returns a feature, or null if it has not started. */
+    <F> @Nullable F started(Class<F> type);
+
+    /** Returns whether a join is under way, so that the node may not have met the cluster yet. */
+    boolean joining();
+
+    /** Returns whether the node has stopped and released all that it had. */
+    boolean closed();
+}
