@@ -101,6 +101,11 @@ final class AgentCluster implements Cluster {
     }
 
     @Override
+    public <T> T feature(Class<T> type) {
+        return node.feature(type);
+    }
+
+    @Override
     public Partitions.Builder partitions() {
         return node.partitions();
     }

@@ -308,6 +308,19 @@ public interface Cluster extends AutoCloseable {
         return query(request, QueryListener.SILENT);
     }
 
+    /**
+     * Looks up a capability of the node by its interface, and starts it on first use. Programs enter a capability through
+     * its own {@code of(cluster)}, which calls this, so new capabilities add no methods here. A class that wraps a cluster
+     * forwards this call.
+     *
+     * @throws UnsupportedOperationException if the node has no such capability
+     * @throws IllegalStateException on bare memberlist
+     */
+    default <T> T feature(Class<T> type) {
+        throw new UnsupportedOperationException("this cluster has no feature "
+                + requireNonNull(type, "type is null").getName());
+    }
+
     /** Implements {@link Partitions#of}. A class that wraps a cluster forwards this call. */
     default Partitions.Builder partitions() {
         throw new UnsupportedOperationException("this cluster has no partitions: use PartitionMap.of");

@@ -126,6 +126,7 @@ class NullArgumentsTest {
         samples.put(StateBackup.class, state.backup());
         samples.put(StateBackup.Existing.class, StateBackup.Existing.KEEP);
         samples.put(InputStream.class, InputStream.nullInputStream());
+        samples.put(Class.class, State.class);
         samples.put(Type.class, String.class);
         samples.put(Function.class, Function.identity());
         samples.put(MessageConfig.class, MessageConfig.DEFAULTS);

@@ -9,6 +9,7 @@ import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ final class FeatureList {
         all.add(
                 LinkFeature.class,
                 context -> new LinkFeature(links(context.loop(), context.setup(), dialer, receivers)));
+        all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
         return all;
     }
 

@@ -51,6 +51,7 @@ import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.node.runtime.Readings;
 import dev.hearsay.node.serf.SerfLayer;
 import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
@@ -142,9 +143,10 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve);
-        StateStore store = parts.store();
-        this.features = FeatureList.of(context, this::dial, this::checkRunner, store, this::stats, this::receiver);
-        this.state = new NodeSharedState(this, setup.state(), store);
+
+        this.features =
+                FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats, this::receiver);
+        this.state = features.get(NodeSharedState.class);
     }
 
     // ---- what drivers differ in
@@ -388,7 +390,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public State state() {
-        return state.orThrow(!setup.bare());
+        return onSerf(NodeSharedState.class, "there is no shared state on bare memberlist");
     }
 
     @Override
@@ -423,6 +425,20 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
         return requests().register(type, handler);
+    }
+
+    @Override
+    public <T> T feature(Class<T> type) {
+        String name = requireNonNull(type, "type is null").getSimpleName();
+        return onSerf(type, "there is no feature " + name + " on bare memberlist");
+    }
+
+    /** Looks up a feature that needs Serf's layer. */
+    private <F> F onSerf(Class<F> type, String refusal) {
+        if (setup.bare()) {
+            throw new IllegalStateException(refusal);
+        }
+        return features.get(type);
     }
 
     private static void checkCall(String member, RequestType<?, ?> type, Object payload) {
@@ -757,7 +773,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
         @Override
         public void onTurnEnd() {
-            state.endTurn();
+            features.onTurnEnd();
             if (services != null) {
                 services.endTurn();
             }
@@ -819,8 +835,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             if (topics != null) {
                 topics.router().stop();
             }
-            onStop().thenCombine(state.close(), (a, b) -> b)
-                    .thenCombine(released, (a, b) -> b)
+            onStop().thenCombine(released, (a, b) -> b)
                     .thenCombine(stopped, (a, b) -> b)
                     .thenRun(rejected::close)
                     .thenCompose(ignored -> onClosed())

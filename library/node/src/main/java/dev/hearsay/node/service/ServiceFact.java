@@ -5,6 +5,7 @@ import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.feature.ReservedFacts;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -21,19 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param checks as of their last change of status
  */
 public record ServiceFact(@Nullable Service service, List<CheckState> checks) {
-    /** The key of the fact with which a member confirms its services: its incarnation, in decimal digits. */
-    static final Bytes INCARNATION = Bytes.of("hearsay.services");
+    static final Bytes INCARNATION = ReservedFacts.SERVICES_INCARNATION;
 
-    private static final String PREFIX = "hearsay.service/";
+    private static final String PREFIX = ReservedFacts.SERVICE_PREFIX;
     private static final int VERSION = 1;
 
     static Bytes key(String serviceId) {
         return Bytes.of(PREFIX + serviceId);
-    }
-
-    /** Whether a fact with this key belongs to services. Applications neither see nor write those. */
-    public static boolean reserves(Bytes key) {
-        return key.equals(INCARNATION) || serviceId(key) != null;
     }
 
     /** Returns null for the key of another kind of fact. */

@@ -9,7 +9,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
-import dev.hearsay.node.service.ServiceFact;
+import dev.hearsay.node.feature.ReservedFacts;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -41,7 +41,7 @@ public final class EntriesView implements StateView {
 
     private SortedMap<Bytes, Bytes> visibleFacts(String member) {
         SortedMap<Bytes, Bytes> facts = Views.facts(entries, member, wallMillis);
-        facts.keySet().removeIf(ServiceFact::reserves);
+        facts.keySet().removeIf(ReservedFacts::contains);
         return facts;
     }
 

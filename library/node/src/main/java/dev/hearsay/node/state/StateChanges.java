@@ -9,7 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
-import dev.hearsay.node.service.ServiceFact;
+import dev.hearsay.node.feature.ReservedFacts;
 import java.time.Instant;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -71,7 +71,7 @@ public final class StateChanges {
                         && !boot.deleted()
                         && entry != null
                         && entry.writer() == boot.writer()
-                        && !ServiceFact.reserves(entry.id().key())
+                        && !ReservedFacts.contains(entry.id().key())
                 ? value(entry)
                 : null;
     }

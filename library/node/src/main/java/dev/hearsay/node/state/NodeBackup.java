@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
@@ -11,10 +11,8 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.file.AtomicFile;
-import dev.hearsay.node.state.BackupNotNow;
-import dev.hearsay.node.state.BackupWriter;
-import dev.hearsay.node.state.StateImport;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,12 +40,12 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     /** The outcome of a batch, and the bytes that wait to be sent after it. */
     private record Written(int entries, long backlogBytes) {}
 
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
     private final NodeSharedState state;
     private final AtomicBoolean importing = new AtomicBoolean();
 
-    NodeBackup(NodeCluster<?> cluster, NodeSharedState state) {
-        this.cluster = cluster;
+    NodeBackup(FeatureContext context, NodeSharedState state) {
+        this.context = context;
         this.state = state;
     }
 
@@ -85,29 +83,29 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             importing.set(false);
             throw e;
         }
-        CompletableFuture<Imported> result = cluster.promise();
+        CompletableFuture<Imported> result = context.promises().make();
         var unused = checked.write(result::isCancelled).whenComplete((imported, failure) -> {
             importing.set(false);
             if (failure == null) {
                 log.info(
                         "node '{}' has imported a backup of {}: {} entries written, {} unchanged, {} expired",
-                        cluster.name(),
+                        context.name(),
                         imported.taken(),
                         imported.written(),
                         imported.unchanged(),
                         imported.expired());
-                cluster.complete(result, imported);
+                context.promises().complete(result, imported);
             } else {
                 log.warn(
-                        "node '{}': {}", cluster.name(), Promises.cause(failure).getMessage());
-                cluster.fail(result, Promises.cause(failure));
+                        "node '{}': {}", context.name(), Promises.cause(failure).getMessage());
+                context.promises().fail(result, Promises.cause(failure));
             }
         });
         return result;
     }
 
     private void checkReady() {
-        if (cluster.driver.onLoop()) {
+        if (context.loop().onLoop()) {
             throw new IllegalStateException(
                     "a backup would block this thread, which runs the node itself: use another one");
         }
@@ -126,7 +124,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public long wallMillis() {
-        return cluster.driver.wallMillis();
+        return context.loop().wallMillis();
     }
 
     @Override
@@ -136,7 +134,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public void execute(Runnable action) {
-        cluster.onExecutor(action);
+        context.promises().run(action);
     }
 
     @Override
@@ -174,9 +172,11 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     }
 
     private CompletableFuture<Void> pause(long millis) {
-        CompletableFuture<Void> over = cluster.promise();
-        cluster.command(() ->
-                cluster.driver.schedule(() -> cluster.complete(over, null), TimeUnit.MILLISECONDS.toNanos(millis)));
+        CompletableFuture<Void> over = context.promises().make();
+        context.loop()
+                .command(() -> context.loop()
+                        .schedule(
+                                () -> context.promises().complete(over, null), TimeUnit.MILLISECONDS.toNanos(millis)));
         return over;
     }
 }

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.state;
 
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
@@ -11,7 +11,6 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
-import dev.hearsay.node.state.KeyText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

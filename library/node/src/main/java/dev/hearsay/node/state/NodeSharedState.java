@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
@@ -24,19 +24,13 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Write;
-import dev.hearsay.node.StateDelivery.Told;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.service.ServiceFact;
-import dev.hearsay.node.state.ClockLog;
-import dev.hearsay.node.state.DelayHistogram;
-import dev.hearsay.node.state.EntriesView;
-import dev.hearsay.node.state.KeyText;
-import dev.hearsay.node.state.PublishedEntries;
-import dev.hearsay.node.state.StateChanges;
-import dev.hearsay.node.state.StateLog;
-import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.state.StateDelivery.Told;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -58,15 +52,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's shared state, as its application sees it. */
-public final class NodeSharedState implements State {
+public final class NodeSharedState implements State, Feature {
     private static final Logger log = LoggerFactory.getLogger(NodeSharedState.class);
     private static final String FIGURES = "hearsay.state_";
 
     /** A listener's queue, and how much of it was dropped. */
     private record Watched(ListenerQueue<Told> queue, AtomicLong dropped) {}
 
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
     private final StateConfig config;
+    private final Supplier<Map<String, String>> nodeStats;
     private final StateBackup backup;
     private final PublishedEntries entries = new PublishedEntries();
     private final List<Watched> watches = new CopyOnWriteArrayList<>();
@@ -114,12 +109,14 @@ public final class NodeSharedState implements State {
      *
      * @param store where it is kept; null: nowhere
      */
-    NodeSharedState(NodeCluster<?> cluster, StateConfig config, @Nullable StateStore store) {
-        this.cluster = cluster;
-        this.config = config;
+    public NodeSharedState(
+            FeatureContext context, @Nullable StateStore store, Supplier<Map<String, String>> nodeStats) {
+        this.context = context;
+        this.config = context.setup().state();
+        this.nodeStats = nodeStats;
         this.store = store;
-        this.backup = new NodeBackup(cluster, this);
-        this.stateLog = new StateLog(cluster.name(), config);
+        this.backup = new NodeBackup(context, this);
+        this.stateLog = new StateLog(context.name(), config);
     }
 
     /** Sets what saves entries before they are dropped, and returns a sentence that says where. Call it before {@link #begin}. */
@@ -134,7 +131,7 @@ public final class NodeSharedState implements State {
         core = state;
         replica = state.replica();
         changes = new StateChanges(replica);
-        beganMillis = cluster.driver.wallMillis();
+        beganMillis = context.loop().wallMillis();
         state.onClock(beganMillis, now);
         if (store != null) {
             List<Entry> kept = store.takeEntries();
@@ -143,11 +140,11 @@ public final class NodeSharedState implements State {
             if (refused > 0) {
                 log.warn(
                         "node '{}' does not use {} of the {} entries of its state store: they do not fit their checksums, or break a rule of their type",
-                        cluster.name(),
+                        context.name(),
                         refused,
                         kept.size());
             }
-            ClockLog.waiting(state.waiting(), kept.size(), cluster.name(), beganMillis);
+            ClockLog.waiting(state.waiting(), kept.size(), context.name(), beganMillis);
             store.begin(alone(kept, writers, store.synced(), replica));
         }
         begun = true;
@@ -174,7 +171,7 @@ public final class NodeSharedState implements State {
             entries.apply(change, entries());
             if (!changed) {
                 changed = true;
-                turnMillis = cluster.driver.wallMillis();
+                turnMillis = context.loop().wallMillis();
             }
             if (begun && !dropped.isEmpty()) {
                 unkept.add(change);
@@ -203,25 +200,26 @@ public final class NodeSharedState implements State {
             return true;
         } else if (event instanceof Event.StateHandedOff end) {
             stateLog.handedOff(end, store != null);
-            afterHandoff.forEach(cluster::command);
+            afterHandoff.forEach(context.loop()::command);
             afterHandoff.clear();
             return true;
         }
-        return stateLog.on(event, cluster.driver.nanoTime())
-                || ClockLog.on(event, cluster.name(), cluster.driver::wallMillis);
+        return stateLog.on(event, context.loop().nanoTime())
+                || ClockLog.on(event, context.name(), context.loop()::wallMillis);
     }
 
     private void onCompared(Event.StateCompared compared) {
         for (CompletableFuture<Void> promise : comparisons.getOrDefault(compared.member(), List.of())) {
             if (compared.complete()) {
                 // In a later turn: this one publishes its entries only at its end.
-                cluster.command(() -> cluster.complete(promise, null));
+                context.loop().command(() -> context.promises().complete(promise, null));
             } else {
-                cluster.fail(
-                        promise,
-                        new IllegalStateException(
-                                "cannot catch up with '" + compared.member()
-                                        + "': it is no live member that shares state, or this node had to refuse some of its entries"));
+                context.promises()
+                        .fail(
+                                promise,
+                                new IllegalStateException(
+                                        "cannot catch up with '" + compared.member()
+                                                + "': it is no live member that shares state, or this node had to refuse some of its entries"));
             }
         }
         comparisons.remove(compared.member());
@@ -232,18 +230,18 @@ public final class NodeSharedState implements State {
      *
      * @param atMostNanos how long that may take even while it makes progress
      */
-    void handOff(long atMostNanos, Runnable then) {
+    public void handOff(long atMostNanos, Runnable then) {
         afterHandoff.add(then);
-        cluster.driver.turn((node, now, out) -> node.state().handOff(atMostNanos, now, out));
+        context.loop().turn((node, now, out) -> node.state().handOff(atMostNanos, now, out));
     }
 
     private void logQuarantined(Quarantine.Quarantined what) {
-        if (quarantineLines.pass(cluster.driver.nanoTime())) {
+        if (quarantineLines.pass(context.loop().nanoTime())) {
             EntryId id = what.entry().id();
             log.warn(
                     "node '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
-                    cluster.name(),
-                    ClockLog.wrong(what, entries(), cluster.driver.wallMillis()),
+                    context.name(),
+                    ClockLog.wrong(what, entries(), context.loop().wallMillis()),
                     StateKind.text(id.kind()),
                     id.collection(),
                     quarantineLines.takeHeldBack());
@@ -265,12 +263,14 @@ public final class NodeSharedState implements State {
     }
 
     /** The node has stopped; completes when everything is kept. */
-    public CompletableFuture<Void> close() {
+    @Override
+    public CompletableFuture<Void> stop() {
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
 
     /** A turn of the node is over: lets everybody see what has changed, then tells the watchers. */
-    public void endTurn() {
+    @Override
+    public void onTurnEnd() {
         if (!dropped.isEmpty()) {
             dropped.forEach((reason, all) -> stateLog.setAside(all, reason, setAside.apply(all)));
             dropped.clear();
@@ -292,24 +292,11 @@ public final class NodeSharedState implements State {
     }
 
     /** All entries, with the changes of this turn. */
-    NavigableMap<EntryId, Entry> entries() {
+    public NavigableMap<EntryId, Entry> entries() {
         return core.entries();
     }
 
     // ---- on any thread
-
-    /**
-     * This, for an application.
-     *
-     * @param serf whether Serf is above
-     * @throws IllegalStateException if not
-     */
-    public State orThrow(boolean serf) {
-        if (!serf) {
-            throw new IllegalStateException("there is no shared state on bare memberlist");
-        }
-        return this;
-    }
 
     @Override
     public CompletableFuture<Void> fact(String key, byte[] value) {
@@ -326,7 +313,7 @@ public final class NodeSharedState implements State {
 
     private static Bytes factKey(String key) {
         Bytes bytes = KeyText.bytes(key);
-        if (ServiceFact.reserves(bytes)) {
+        if (ReservedFacts.contains(bytes)) {
             throw new IllegalArgumentException("the fact '" + key + "' is reserved for services: choose another key");
         }
         return bytes;
@@ -369,7 +356,7 @@ public final class NodeSharedState implements State {
 
     /** What there is at this moment. */
     EntriesView view() {
-        return entries.view(cluster.driver.wallMillis());
+        return entries.view(context.loop().wallMillis());
     }
 
     @Override
@@ -379,7 +366,7 @@ public final class NodeSharedState implements State {
         AtomicLong dropped = new AtomicLong();
         StateDelivery watch = new StateDelivery(listener, dropped);
         ListenerQueue<Told> queue =
-                new ListenerQueue<>(watch::tell, told -> 1, Listener.MAX_PENDING, cluster.callbacks(), dropped, () -> {
+                new ListenerQueue<>(watch::tell, told -> 1, Listener.MAX_PENDING, context.callbacks(), dropped, () -> {
                     if (watches.remove(self.get())) {
                         listenerDropped.addAndGet(dropped.get());
                     }
@@ -392,17 +379,17 @@ public final class NodeSharedState implements State {
 
     @Override
     public CompletableFuture<Void> caughtUp() {
-        CompletableFuture<Void> promise = cluster.promise();
+        CompletableFuture<Void> promise = context.promises().make();
         // In a later turn: the one that brings the entries publishes them only at its end.
-        var unused =
-                firstSync.thenRun(() -> turn(promise, (node, now, out) -> {}, () -> cluster.complete(promise, null)));
+        var unused = firstSync.thenRun(() ->
+                turn(promise, (node, now, out) -> {}, () -> context.promises().complete(promise, null)));
         return promise;
     }
 
     @Override
     public CompletableFuture<Void> caughtUp(String member) {
         requireNonNull(member, "member is null");
-        CompletableFuture<Void> promise = cluster.promise();
+        CompletableFuture<Void> promise = context.promises().make();
         NodeLoop.Input compare = (node, now, out) -> {
             List<CompletableFuture<Void>> waiting = comparisons.computeIfAbsent(member, name -> new ArrayList<>());
             waiting.removeIf(CompletableFuture::isDone);
@@ -425,12 +412,12 @@ public final class NodeSharedState implements State {
 
     @Override
     public CompletableFuture<List<QuarantinedEntry>> quarantine() {
-        CompletableFuture<List<QuarantinedEntry>> promise = cluster.promise();
+        CompletableFuture<List<QuarantinedEntry>> promise = context.promises().make();
         List<QuarantinedEntry> kept = new ArrayList<>();
         turn(
                 promise,
                 (node, now, out) -> node.state().quarantine().kept().forEach(each -> kept.add(shown(each))),
-                () -> cluster.complete(promise, List.copyOf(kept)));
+                () -> context.promises().complete(promise, List.copyOf(kept)));
         return promise;
     }
 
@@ -464,7 +451,7 @@ public final class NodeSharedState implements State {
     @Override
     public Map<String, String> stats() {
         Map<String, String> figures = new TreeMap<>();
-        cluster.stats().forEach((name, value) -> {
+        nodeStats.get().forEach((name, value) -> {
             if (name.startsWith(FIGURES)) {
                 figures.put(name.substring(FIGURES.length()), value);
             }
@@ -502,12 +489,12 @@ public final class NodeSharedState implements State {
      * @param write what; throws {@link IllegalArgumentException} if it cannot be said
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
-        CompletableFuture<T> promise = cluster.promise();
+        CompletableFuture<T> promise = context.promises().make();
         Write made;
         try {
             made = write.get();
         } catch (IllegalArgumentException e) {
-            cluster.fail(promise, e);
+            context.promises().fail(promise, e);
             return promise;
         }
         PendingWrite<T> pending = new PendingWrite<>(made, result, promise);
@@ -526,8 +513,8 @@ public final class NodeSharedState implements State {
      * published by then. If the node has refused, the promise fails.
      */
     private void turn(CompletableFuture<?> promise, NodeLoop.Input input, Runnable then) {
-        cluster.command(() -> {
-            if (cluster.attempt(promise, input)) {
+        context.loop().command(() -> {
+            if (context.promises().attempt(promise, input)) {
                 then.run();
             }
         });
@@ -565,11 +552,11 @@ public final class NodeSharedState implements State {
         /** It has taken place, and is kept, unless that went wrong: tells whoever waits for it. */
         void complete(@Nullable IOException failure) {
             if (failure != null) {
-                cluster.fail(promise, failure);
+                context.promises().fail(promise, failure);
             } else if (aheadMillis > 0) {
-                cluster.fail(promise, new ClockAhead(aheadMillis));
+                context.promises().fail(promise, new ClockAhead(aheadMillis));
             } else {
-                cluster.complete(promise, value);
+                context.promises().complete(promise, value);
             }
         }
     }
