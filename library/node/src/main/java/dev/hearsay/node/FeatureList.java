@@ -7,6 +7,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.NodeSharedState;
@@ -34,6 +35,8 @@ final class FeatureList {
                 LinkFeature.class,
                 context -> new LinkFeature(links(context.loop(), context.setup(), dialer, receivers)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
+        all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
+                .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
         return all;
     }
 

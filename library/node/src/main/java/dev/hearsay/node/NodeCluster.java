@@ -113,7 +113,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
     private volatile @Nullable NodeServices services;
 
-    private volatile @Nullable Requests requests;
     private volatile @Nullable NodeTopics topics;
 
     /**
@@ -146,6 +145,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
         this.features =
                 FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats, this::receiver);
+        features.add(Assistant.class, any -> new Assistant())
+                .answers((any, requests) -> NodePartitions.assist(this, requests, this::joining));
         this.state = features.get(NodeSharedState.class);
     }
 
@@ -448,22 +449,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     private Requests requests() {
-        Requests made = requests;
-        if (made != null) {
-            return made;
-        }
-        if (setup.bare()) {
-            throw new IllegalStateException("there are no requests on bare memberlist");
-        }
-        synchronized (setup) {
-            if (requests == null) {
-                Requests fresh = new Requests(links(), promises, callbacks);
-                fresh.register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
-                NodePartitions.assist(this, fresh, this::joining);
-                requests = fresh;
-            }
-            return requests;
-        }
+        return onSerf(Requests.class, "there are no requests on bare memberlist");
     }
 
     /** Returns the links to other members, which belong to the loop. Any thread. */
@@ -682,6 +668,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return tags;
     }
 
+    private static final class Assistant implements dev.hearsay.node.feature.Feature {}
+
     /** The narrow view that features get of this node. */
     private final class Context implements FeatureContext {
         @Override
@@ -826,9 +814,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
-            if (requests != null) {
-                requests.stop();
-            }
             if (services != null) {
                 services.stop();
             }

@@ -7,8 +7,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.callback.Callbacks;
-import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
-public final class Requests implements Links.Receiver {
+public final class Requests implements Feature, Links.Receiver {
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
 
     private final Links links;
@@ -25,10 +25,11 @@ public final class Requests implements Links.Receiver {
     private final IncomingCalls incoming;
 
     /** Starts nothing. Any thread. */
-    public Requests(Links links, Promises promises, Callbacks callbacks) {
-        this.links = links;
-        this.outgoing = new OutgoingCalls(links, promises, this);
-        this.incoming = new IncomingCalls(links, callbacks);
+    public Requests(FeatureContext context) {
+        this.links = context.links();
+        this.outgoing = new OutgoingCalls(links, context.promises(), this);
+        this.incoming = new IncomingCalls(links, context.callbacks());
+        register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 
     /** See {@link Cluster#request}. Any thread. */
@@ -46,10 +47,11 @@ public final class Requests implements Links.Receiver {
         return incoming.register(type, handler);
     }
 
-    /** The node has stopped. */
-    public void stop() {
+    @Override
+    public CompletableFuture<Void> stop() {
         outgoing.stop();
         incoming.stop();
+        return Feature.super.stop();
     }
 
     @Override
