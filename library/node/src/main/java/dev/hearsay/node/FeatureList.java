@@ -10,6 +10,7 @@ import dev.hearsay.node.link.Links;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
+import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import java.util.List;
@@ -37,6 +38,8 @@ final class FeatureList {
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
         all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
                 .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
+        all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))
+                .startsOnFact();
         return all;
     }
 

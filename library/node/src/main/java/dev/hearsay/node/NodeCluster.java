@@ -65,7 +65,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -109,9 +108,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final Promises promises;
 
     private volatile @Nullable NodePartitions partitions;
-
-    /** Made with the first fact or the first call, so that other nodes pay nothing for services. */
-    private volatile @Nullable NodeServices services;
 
     private volatile @Nullable NodeTopics topics;
 
@@ -372,6 +368,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 partitions = new NodePartitions(
                         new Host(
                                 this,
+                                context,
                                 name(),
                                 driver,
                                 callbacks,
@@ -403,10 +400,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public Services services() {
-        if (setup.bare()) {
-            throw new IllegalStateException("there are no services on bare memberlist");
-        }
-        return nodeServices();
+        return onSerf(Services.class, "there are no services on bare memberlist");
     }
 
     @Override
@@ -474,26 +468,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 topics = new NodeTopics(this, setup.messages());
             }
             return topics;
-        }
-    }
-
-    /** On the loop: the instances of these services have changed. */
-    final void onServicesChanged(Set<String> names) {
-        if (partitions != null) {
-            partitions.onServicesChanged(names);
-        }
-    }
-
-    private NodeServices nodeServices() {
-        NodeServices made = services;
-        if (made != null) {
-            return made;
-        }
-        synchronized (setup) {
-            if (services == null) {
-                services = new NodeServices(this, checkRunner());
-            }
-            return services;
         }
     }
 
@@ -750,7 +724,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             if (event instanceof Event.StateChanged change) {
                 Entry entry = change.after() == null ? change.before() : change.after();
                 if (entry != null && entry.id().kind() == StateKind.FACT) {
-                    nodeServices().onFact(entry.id());
+                    features.onFact(entry.id());
                     if (topics != null) {
                         topics.onFact(entry.id());
                     }
@@ -762,17 +736,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onTurnEnd() {
             features.onTurnEnd();
-            if (services != null) {
-                services.endTurn();
-            }
         }
 
         @Override
         public void onEvents(List<Event> events) {
             features.onEvents(events);
-            if (services != null) {
-                services.onEvents(events);
-            }
             if (topics != null) {
                 topics.onEvents(events);
             }
@@ -814,9 +782,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
-            if (services != null) {
-                services.stop();
-            }
             if (topics != null) {
                 topics.router().stop();
             }

@@ -5,6 +5,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -16,6 +17,7 @@ import java.util.function.BiConsumer;
  */
 public record Host(
         Cluster cluster,
+        FeatureContext context,
         String name,
         NodeLoop loop,
         Callbacks callbacks,
@@ -23,7 +25,7 @@ public record Host(
         MessageConfig messages,
         BiConsumer<String, Runnable> checkGone) {
     Host withCallbacks(Callbacks other) {
-        return new Host(cluster, name, loop, other, promises, messages, checkGone);
+        return new Host(cluster, context, name, loop, other, promises, messages, checkGone);
     }
 
     /** Returns a future with the same outcome that completes on the loop. */

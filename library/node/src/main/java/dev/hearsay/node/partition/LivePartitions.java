@@ -11,7 +11,7 @@ import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.callback.ListenerQueue;
-import dev.hearsay.node.service.Catalog;
+import dev.hearsay.node.service.NodeServices;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -55,6 +55,7 @@ final class LivePartitions implements Partitions {
     private final CompletableFuture<Void> closedFuture;
     private volatile PartitionMap map;
     private volatile boolean closed;
+    private volatile Cluster.Subscription following = () -> {};
     private Set<String> warned = new TreeSet<>();
     private boolean scheduled;
     private boolean emptyCheckDue;
@@ -81,10 +82,10 @@ final class LivePartitions implements Partitions {
         this.closedFuture = host.loop().promise();
     }
 
-    /** On the loop. */
-    void onServicesChanged(Set<String> names) {
-        if (service != null && names.contains(Catalog.fold(service))) {
-            onMembersChanged();
+    /** Begins to follow the service that selects the members, if there is one. Any thread. */
+    void followService() {
+        if (service != null) {
+            following = host.context().feature(NodeServices.class).follow(service, this::onMembersChanged);
         }
     }
 
@@ -153,6 +154,7 @@ final class LivePartitions implements Partitions {
 
     private void end() {
         if (ended.complete(null)) {
+            following.close();
             node.remove(this);
             host.promises().complete(closedFuture, null);
         }

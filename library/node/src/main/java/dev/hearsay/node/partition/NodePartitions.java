@@ -84,6 +84,7 @@ public final class NodePartitions implements Partitions.Lifecycle {
                 throw new IllegalStateException("partitions named '" + name
                         + "' hand over on this node already: each map must have its own name(...)");
             }
+            partitions.followService();
             open.add(partitions);
             if (handover != null) {
                 host.loop().execute(() -> install(name, handover));
@@ -150,11 +151,6 @@ public final class NodePartitions implements Partitions.Lifecycle {
             // The application may have replaced the tags.
             host.loop().execute(this::updateTags);
         }
-    }
-
-    /** The catalog has other instances of these services. The names are in lower case. */
-    public void onServicesChanged(Set<String> names) {
-        open.forEach(partitions -> partitions.onServicesChanged(names));
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.service;
 
 import static java.util.Objects.requireNonNull;
 
@@ -14,11 +14,9 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.Figures;
-import dev.hearsay.node.service.Catalog;
-import dev.hearsay.node.service.CheckRunner;
-import dev.hearsay.node.service.Listing;
-import dev.hearsay.node.service.Registry;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,48 +34,63 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
-final class NodeServices implements Services {
-    private final NodeCluster<?> cluster;
+public final class NodeServices implements Services, Feature {
+    private final FeatureContext context;
     private final Catalog catalog;
     private final Registry registry;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
+    private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
     private final AtomicLong draws;
 
-    NodeServices(NodeCluster<?> cluster, CheckRunner runner) {
-        this.cluster = cluster;
-        this.catalog = new Catalog(cluster.driver, names -> {
-            cluster.onServicesChanged(names);
+    public NodeServices(FeatureContext context, CheckRunner runner) {
+        this.context = context;
+        this.catalog = new Catalog(context.loop(), names -> {
+            followers.forEach(follower -> follower.accept(names));
             watches.forEach(watch -> watch.offer(names));
         });
         this.registry =
-                new Registry(cluster.driver, runner, cluster.shared().config().maxValueBytes());
-        this.draws = new AtomicLong(Prng.mix(cluster.name().hashCode() ^ cluster.driver.nanoTime()));
+                new Registry(context.loop(), runner, context.setup().state().maxValueBytes());
+        this.draws = new AtomicLong(
+                Prng.mix(context.name().hashCode() ^ context.loop().nanoTime()));
     }
 
-    /** On the loop: a fact has been written or dropped. */
-    void onFact(EntryId id) {
-        catalog.factChanged(id, cluster.shared().entries());
+    /** Runs another feature's action on the loop whenever the instances of a service have changed. Any thread. */
+    public Cluster.Subscription follow(String service, Runnable action) {
+        String folded = Catalog.fold(service);
+        Consumer<Set<String>> follower = names -> {
+            if (names.contains(folded)) {
+                action.run();
+            }
+        };
+        followers.add(follower);
+        return () -> followers.remove(follower);
     }
 
-    /** On the loop: the node has said this. */
-    void onEvents(List<Event> events) {
+    @Override
+    public void onFact(EntryId id) {
+        catalog.factChanged(id, context.entries());
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
-                catalog.memberChanged(about.member().name(), cluster.shared().entries());
+                catalog.memberChanged(about.member().name(), context.entries());
             }
         }
-        endTurn();
+        onTurnEnd();
     }
 
-    /** On the loop: publishes what has changed. */
-    void endTurn() {
-        catalog.refresh(cluster.shared().entries());
-        registry.confirm(cluster.name());
+    @Override
+    public void onTurnEnd() {
+        catalog.refresh(context.entries());
+        registry.confirm(context.name());
     }
 
-    /** On the loop: the node has stopped. */
-    void stop() {
+    @Override
+    public CompletableFuture<Void> stop() {
         registry.stop();
+        return Feature.super.stop();
     }
 
     private Listing listing(String name) {
@@ -106,7 +119,8 @@ final class NodeServices implements Services {
 
     @Override
     public List<CheckState> memberChecks(String member) {
-        return cluster.member(requireNonNull(member, "member is null"))
+        return context.members()
+                .find(requireNonNull(member, "member is null"))
                 .map(catalog::checks)
                 .orElse(List.of());
     }
@@ -124,16 +138,17 @@ final class NodeServices implements Services {
     @Override
     public CompletableFuture<Optional<ServiceInstance>> nearest(String name) {
         List<ServiceInstance> instances = instances(name);
-        return cluster.ask((node, now) -> instances.stream()
-                .filter(instance -> instance.weight() > 0)
-                .min(Comparator.comparingLong(instance -> distance(node, instance.member()))));
+        return context.promises()
+                .ask((node, now) -> instances.stream()
+                        .filter(instance -> instance.weight() > 0)
+                        .min(Comparator.comparingLong(instance -> distance(node, instance.member()))));
     }
 
     private long distance(Node node, String member) {
-        if (member.equals(cluster.name())) {
+        if (member.equals(context.name())) {
             return Long.MIN_VALUE;
         }
-        return Figures.roundTrip(node, cluster.name(), member)
+        return Figures.roundTrip(node, context.name(), member)
                 .map(Duration::toNanos)
                 .orElse(Long.MAX_VALUE);
     }
@@ -232,12 +247,12 @@ final class NodeServices implements Services {
     }
 
     private <T> CompletableFuture<T> call(Supplier<@Nullable T> change) {
-        CompletableFuture<T> promise = cluster.promise();
-        cluster.command(() -> {
+        CompletableFuture<T> promise = context.promises().make();
+        context.loop().command(() -> {
             try {
-                cluster.complete(promise, change.get());
+                context.promises().complete(promise, change.get());
             } catch (IllegalArgumentException | IllegalStateException | NoSuchElementException refused) {
-                cluster.fail(promise, refused);
+                context.promises().fail(promise, refused);
             }
         });
         return promise;
@@ -256,7 +271,7 @@ final class NodeServices implements Services {
                     cause -> take().ifPresent(listener),
                     cause -> 1,
                     1,
-                    cluster.callbacks(),
+                    context.callbacks(),
                     new AtomicLong(),
                     () -> watches.remove(this));
         }
