@@ -13,6 +13,7 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.topic.NodeTopics;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -29,26 +30,21 @@ final class FeatureList {
             Connection.Dialer dialer,
             Supplier<CheckRunner> checks,
             @Nullable StateStore store,
-            Supplier<Map<String, String>> stats,
-            java.util.function.Function<Kind, Links.Receiver> receivers) {
+            Supplier<Map<String, String>> stats) {
         Features all = new Features(node);
-        all.add(
-                LinkFeature.class,
-                context -> new LinkFeature(links(context.loop(), context.setup(), dialer, receivers)));
+        all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
         all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
                 .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
         all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))
                 .startsOnFact();
+        all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         return all;
     }
 
-    private static Links links(
-            NodeLoop loop,
-            NodeSetup setup,
-            Connection.Dialer dialer,
-            java.util.function.Function<Kind, Links.Receiver> receivers) {
-        return new Links(loop, setup.name(), setup.messages(), setup.config().streamTimeoutNanos(), dialer, receivers);
+    private static Links links(NodeLoop loop, NodeSetup setup, Connection.Dialer dialer, Features all) {
+        return new Links(
+                loop, setup.name(), setup.messages(), setup.config().streamTimeoutNanos(), dialer, all::receiver);
     }
 
     /** Links are part of every feature's context, so they do not know {@link Feature} themselves. */

@@ -37,7 +37,6 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
-import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.partition.Host;
 import dev.hearsay.node.partition.NodePartitions;
@@ -53,6 +52,7 @@ import dev.hearsay.node.serf.SerfLayer;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
+import dev.hearsay.node.topic.NodeTopics;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
@@ -109,8 +109,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     private volatile @Nullable NodePartitions partitions;
 
-    private volatile @Nullable NodeTopics topics;
-
     /**
      * What a node is made of.
      *
@@ -139,8 +137,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve);
 
-        this.features =
-                FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats, this::receiver);
+        this.features = FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats);
         features.add(Assistant.class, any -> new Assistant())
                 .answers((any, requests) -> NodePartitions.assist(this, requests, this::joining));
         this.state = features.get(NodeSharedState.class);
@@ -395,7 +392,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public <T> Topic<T> topic(String name, Codec<T> codec) {
         requireNonNull(name, "name is null");
         requireNonNull(codec, "codec is null");
-        return nodeTopics().topic(name, codec);
+        return features.get(NodeTopics.class).topic(name, codec);
     }
 
     @Override
@@ -449,26 +446,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Returns the links to other members, which belong to the loop. Any thread. */
     protected final Links links() {
         return features.get(FeatureList.LinkFeature.class).links();
-    }
-
-    private Links.Receiver receiver(Frame.Kind kind) {
-        return switch (kind) {
-            case CALL, BULK_CALL, MESSAGE -> requests();
-            case TOPIC -> nodeTopics().router();
-        };
-    }
-
-    private NodeTopics nodeTopics() {
-        NodeTopics made = topics;
-        if (made != null) {
-            return made;
-        }
-        synchronized (setup) {
-            if (topics == null) {
-                topics = new NodeTopics(this, setup.messages());
-            }
-            return topics;
-        }
     }
 
     @Override
@@ -533,9 +510,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         Map<String, Object> figures =
                 Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
         features.addFigures(figures);
-        if (topics != null) {
-            topics.router().addFigures(figures);
-        }
         return figures;
     }
 
@@ -725,9 +699,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 Entry entry = change.after() == null ? change.before() : change.after();
                 if (entry != null && entry.id().kind() == StateKind.FACT) {
                     features.onFact(entry.id());
-                    if (topics != null) {
-                        topics.onFact(entry.id());
-                    }
                 }
             }
             return state.on(event);
@@ -741,9 +712,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onEvents(List<Event> events) {
             features.onEvents(events);
-            if (topics != null) {
-                topics.onEvents(events);
-            }
             List<ListenerEvent> news = new ArrayList<>(events.size());
             for (Event event : events) {
                 onSaid(event);
@@ -782,9 +750,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
-            if (topics != null) {
-                topics.router().stop();
-            }
             onStop().thenCombine(released, (a, b) -> b)
                     .thenCombine(stopped, (a, b) -> b)
                     .thenRun(rejected::close)

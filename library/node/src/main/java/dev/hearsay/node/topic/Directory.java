@@ -1,6 +1,5 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Prng;
@@ -10,6 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.runtime.LogLimit;
+import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
 import java.util.LinkedHashMap;
@@ -31,7 +31,7 @@ public final class Directory {
     private static final int RANDOM_BITS = 11;
 
     private final NodeLoop loop;
-    private final Cluster cluster;
+    private final Members members;
     private final String self;
     private final Supplier<NavigableMap<EntryId, Entry>> entries;
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
@@ -40,10 +40,10 @@ public final class Directory {
     private long lastSession;
 
     /** Reads nothing yet. Any thread. */
-    public Directory(NodeLoop loop, Cluster cluster, Supplier<NavigableMap<EntryId, Entry>> entries) {
+    public Directory(NodeLoop loop, Members members, Supplier<NavigableMap<EntryId, Entry>> entries) {
         this.loop = loop;
-        this.cluster = cluster;
-        this.self = cluster.self().name();
+        this.members = members;
+        this.self = members.self().name();
         this.entries = entries;
     }
 
@@ -64,7 +64,7 @@ public final class Directory {
 
     /** Returns the sorted names of the live subscribers. */
     public List<String> subscribers(String topic) {
-        return cluster.members().stream()
+        return members.all().stream()
                 .map(ClusterMember::name)
                 .filter(member -> subscription(member, topic) != null)
                 .toList();
@@ -91,7 +91,7 @@ public final class Directory {
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null
                         && live(member)
-                        && cluster.member(member)
+                        && members.find(member)
                                 .filter(known -> known.capabilities().contains(Capability.STATE))
                                 .isPresent()
                 ? value

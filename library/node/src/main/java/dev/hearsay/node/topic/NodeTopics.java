@@ -1,4 +1,4 @@
-package dev.hearsay.node;
+package dev.hearsay.node.topic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
@@ -14,47 +14,49 @@ import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.LogLimit;
-import dev.hearsay.node.topic.Directory;
-import dev.hearsay.node.topic.Inbox;
-import dev.hearsay.node.topic.PublishWindow;
-import dev.hearsay.node.topic.Topics;
 import dev.hearsay.wire.Capability;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's topics, as its application sees them. Checks and converts on the caller's thread, and posts to {@link Topics} on the loop. */
-final class NodeTopics {
+public final class NodeTopics implements Feature {
     private static final Logger log = LoggerFactory.getLogger(NodeTopics.class);
 
     private final LogLimit unreadableLines = new LogLimit();
-    private final NodeCluster<?> cluster;
+    private final FeatureContext context;
     private final Directory directory;
     private final Topics topics;
     private final PublishWindow window;
     private final Semaphore subscriptions = new Semaphore(Topic.MAX_SUBSCRIPTIONS);
 
-    NodeTopics(NodeCluster<?> cluster, MessageConfig config) {
-        this.cluster = cluster;
-        this.directory = new Directory(cluster.driver, cluster, cluster.shared()::entries);
-        this.topics = new Topics(cluster.driver, cluster.links(), directory, config);
+    public NodeTopics(FeatureContext context) {
+        MessageConfig config = context.setup().messages();
+        this.context = context;
+        this.directory = new Directory(context.loop(), context.members(), context::entries);
+        this.topics = new Topics(context.loop(), context.links(), directory, config);
         this.window = new PublishWindow(config);
     }
 
-    Topics router() {
+    /** Returns the receiver of the frames of topics. */
+    public Links.Receiver receiver() {
         return topics;
     }
 
-    /** On the loop: a fact has been written or dropped. */
-    void onFact(EntryId id) {
+    @Override
+    public void onFact(EntryId id) {
         topics.onFact(id);
     }
 
-    /** On the loop: follows the member list. */
-    void onEvents(List<Event> events) {
+    @Override
+    public void onEvents(List<Event> events) {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
                 topics.onMemberChanged(about.member().name());
@@ -62,7 +64,19 @@ final class NodeTopics {
         }
     }
 
-    <T> Topic<T> topic(String name, Codec<T> codec) {
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        topics.addFigures(figures);
+    }
+
+    @Override
+    public CompletableFuture<Void> stop() {
+        topics.stop();
+        return Feature.super.stop();
+    }
+
+    /** See {@link Cluster#topic(String, Codec)}. Any thread. */
+    public <T> Topic<T> topic(String name, Codec<T> codec) {
         byte[] bytes = name.getBytes(UTF_8);
         if (bytes.length == 0 || bytes.length > Topic.MAX_NAME_BYTES) {
             throw new IllegalArgumentException(
@@ -71,7 +85,7 @@ final class NodeTopics {
         if (!new String(bytes, UTF_8).equals(name)) {
             throw new IllegalArgumentException("topic name has an unpaired surrogate: must be valid Unicode");
         }
-        if (!cluster.self().capabilities().contains(Capability.STATE)) {
+        if (!context.members().self().capabilities().contains(Capability.STATE)) {
             throw new IllegalStateException("topics need shared state, which this node runs without");
         }
         return new Typed<>(name, codec);
@@ -80,7 +94,7 @@ final class NodeTopics {
     /** Any thread. */
     private synchronized void onUnreadable(String topic, TopicMessage<?> message, Throwable cause) {
         topics.countUnreadable();
-        if (unreadableLines.pass(cluster.driver.nanoTime())) {
+        if (unreadableLines.pass(context.loop().nanoTime())) {
             log.warn(
                     "the codec of topic '{}' cannot read message {} of '{}', so its listener gets a gap{}",
                     topic,
@@ -112,43 +126,46 @@ final class NodeTopics {
                 throw new IllegalArgumentException(
                         "message has " + encoded.length + " bytes: a topic takes at most " + MAX_BYTES + " (1 MiB)");
             }
-            CompletableFuture<Void> promise = cluster.promise();
+            CompletableFuture<Void> promise = context.promises().make();
             Runnable release = window.reserve(name, encoded);
             if (release == null) {
-                cluster.fail(
-                        promise,
-                        new OverloadedException(cluster.name(), "cannot publish to '" + name + "': " + window.rule()));
+                context.promises()
+                        .fail(
+                                promise,
+                                new OverloadedException(
+                                        context.name(), "cannot publish to '" + name + "': " + window.rule()));
                 return promise;
             }
             // An application's codec may reuse its array.
             byte[] bytes = codec.equals(Codec.BYTES) || codec.equals(Codec.TEXT) ? encoded : encoded.clone();
-            cluster.command(() -> topics.publish(name, bytes, failure -> {
-                release.run();
-                if (failure == null) {
-                    cluster.complete(promise, null);
-                } else {
-                    cluster.fail(promise, failure);
-                }
-            }));
+            context.loop()
+                    .command(() -> topics.publish(name, bytes, failure -> {
+                        release.run();
+                        if (failure == null) {
+                            context.promises().complete(promise, null);
+                        } else {
+                            context.promises().fail(promise, failure);
+                        }
+                    }));
             return promise;
         }
 
         @Override
         public Cluster.Subscription subscribe(int last, TopicListener<T> listener) {
             Bounds.range("last", last, 0, MAX_HISTORY);
-            Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), cluster.callbacks());
-            if (cluster.closed().isDone()) {
-                throw new IllegalStateException("node '" + cluster.name() + "' is closed");
+            Inbox inbox = topics.inbox(decoding(requireNonNull(listener, "listener is null")), context.callbacks());
+            if (context.closed()) {
+                throw new IllegalStateException("node '" + context.name() + "' is closed");
             }
             if (!subscriptions.tryAcquire()) {
                 throw new IllegalStateException(
                         "a node may have at most " + MAX_SUBSCRIPTIONS + " subscriptions to topics: close one");
             }
-            long now = cluster.driver.nanoTime();
-            cluster.command(() -> topics.subscribe(name, inbox, last, now));
+            long now = context.loop().nanoTime();
+            context.loop().command(() -> topics.subscribe(name, inbox, last, now));
             return () -> {
                 if (inbox.close()) {
-                    cluster.command(() -> topics.unsubscribe(name, inbox));
+                    context.loop().command(() -> topics.unsubscribe(name, inbox));
                     subscriptions.release();
                 }
             };
@@ -156,7 +173,7 @@ final class NodeTopics {
 
         @Override
         public CompletableFuture<List<String>> subscribers() {
-            return cluster.ask((node, now) -> directory.subscribers(name));
+            return context.promises().ask((node, now) -> directory.subscribers(name));
         }
 
         private TopicListener<byte[]> decoding(TopicListener<T> listener) {
