@@ -7,6 +7,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
@@ -39,6 +40,7 @@ final class FeatureList {
         all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))
                 .startsOnFact();
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
+        all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         return all;
     }
 

@@ -21,7 +21,6 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Node;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.state.Entry;
@@ -38,7 +37,6 @@ import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
-import dev.hearsay.node.partition.Host;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.Figures;
@@ -70,7 +68,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -91,7 +88,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final Members members;
     private final Joins joins;
     private final Features features;
-    private final FeatureContext context = new Context();
+
     private final NodeSharedState state;
     private final List<ListenerQueue<ListenerEvent>> listeners = new CopyOnWriteArrayList<>();
     /** What slow listeners have missed. */
@@ -106,8 +103,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final CompletableFuture<Void> closed;
     /** What callers wait for; fails when the node stops first. */
     private final Promises promises;
-
-    private volatile @Nullable NodePartitions partitions;
 
     /**
      * What a node is made of.
@@ -133,13 +128,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
+        FeatureContext context = new Context();
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve);
 
         this.features = FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats);
-        features.add(Assistant.class, any -> new Assistant())
-                .answers((any, requests) -> NodePartitions.assist(this, requests, this::joining));
         this.state = features.get(NodeSharedState.class);
     }
 
@@ -203,11 +197,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return joins.join(seeds, replay);
     }
 
-    /** Whether the node may not have met the cluster yet; any thread. */
-    private boolean joining() {
-        return joins.underWay() || (partitions != null && partitions.held());
-    }
-
     @Override
     public void seeds(Seeds seeds) {
         joins.seeds(seeds);
@@ -230,7 +219,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
         CompletableFuture<Void> result = promise();
         command(() -> {
-            boolean changed = attempt(result, (node, now, out) -> {
+            boolean changed = promises.attempt(result, (node, now, out) -> {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
                 removed.forEach(tags::remove);
                 tags.putAll(added);
@@ -273,7 +262,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         }
         shutdown.whenLeft(() -> complete(result, null));
         command(() -> prepareGoodbye(() -> {
-            boolean said = attempt(
+            boolean said = promises.attempt(
                     result,
                     (node, now, out) ->
                             node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out));
@@ -314,15 +303,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** A closing node works on while it hands its partitions over, because that takes requests. */
     private boolean refusesCalls() {
-        return shutdown.begun() && (partitions == null || !partitions.handingOver());
+        return shutdown.begun() && !features.handingOver();
     }
 
     private void handOverAndLeave(long atMostNanos) {
-        if (partitions == null) {
-            prepareGoodbye(this::sayGoodbye);
-        } else {
-            partitions.leave(atMostNanos, () -> command(() -> prepareGoodbye(this::sayGoodbye)));
-        }
+        features.leave(atMostNanos, () -> prepareGoodbye(this::sayGoodbye));
     }
 
     private void sayGoodbye() {
@@ -347,7 +332,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public CompletableFuture<Void> event(String name, byte[] payload, boolean coalesce) {
         requireNonNull(name, "name is null");
         Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
-        return attempt((node, now, out) -> node.fire(name, content, coalesce, now, out));
+        return promises.attempt((node, now, out) -> node.fire(name, content, coalesce, now, out));
     }
 
     @Override
@@ -357,25 +342,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public Partitions.Builder partitions() {
-        if (setup.bare()) {
-            throw new IllegalStateException("there are no partitions on bare memberlist: use PartitionMap.of");
-        }
-        synchronized (setup) {
-            if (partitions == null) {
-                partitions = new NodePartitions(
-                        new Host(
-                                this,
-                                context,
-                                name(),
-                                driver,
-                                callbacks,
-                                promises,
-                                setup.messages(),
-                                (member, onGone) -> links().checkGone(member, onGone)),
-                        this::joining);
-            }
-            return partitions.builder();
-        }
+        return onSerf(NodePartitions.class, "there are no partitions on bare memberlist: use PartitionMap.of")
+                .builder();
     }
 
     @Override
@@ -451,25 +419,25 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     @Override
     public CompletableFuture<Optional<Coordinate>> coordinate(String member) {
         requireNonNull(member, "member is null");
-        return ask((node, now) -> Optional.ofNullable(node.coordinate(member)));
+        return promises.ask((node, now) -> Optional.ofNullable(node.coordinate(member)));
     }
 
     @Override
     public CompletableFuture<Map<String, Coordinate>> coordinates() {
-        return ask(Figures::coordinates);
+        return promises.ask(Figures::coordinates);
     }
 
     @Override
     public CompletableFuture<Optional<Duration>> roundTrip(String one, String other) {
         requireNonNull(one, "one is null");
         requireNonNull(other, "other is null");
-        return ask((node, now) -> Figures.roundTrip(node, one, other));
+        return promises.ask((node, now) -> Figures.roundTrip(node, one, other));
     }
 
     @Override
     public CompletableFuture<OptionalDouble> phi(String member) {
         requireNonNull(member, "member is null");
-        return ask((node, now) -> {
+        return promises.ask((node, now) -> {
             Double phi = Figures.phi(node, now).get(member);
             return phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi);
         });
@@ -477,16 +445,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public CompletableFuture<List<Suspected>> suspicions() {
-        return ask(Suspected::of);
+        return promises.ask(Suspected::of);
     }
 
     @Override
     public CompletableFuture<Map<String, Double>> phi() {
-        return ask(Figures::phi);
-    }
-
-    final <T> CompletableFuture<T> ask(BiFunction<Node, Long, T> question) {
-        return promises.ask(question);
+        return promises.ask(Figures::phi);
     }
 
     @Override
@@ -529,8 +493,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     public void close() {
         // The other half of the time is for the goodbye.
         shutdown.begin(() -> handOverAndLeave(shutdown.goodbyeNanos() / 2), stop -> {
-            if (partitions != null && partitions.closingNanos() > 0) {
-                partitions.afterClosedMaps(() -> driver.execute(stop));
+            if (features.closingNanos() > 0) {
+                features.afterClosing(() -> driver.execute(stop));
             } else {
                 stop.run();
             }
@@ -548,7 +512,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** How long {@link #close()} may take to hand over and say goodbye before it stops the node, in nanoseconds. */
     protected final long goodbyeNanos() {
-        return Math.max(shutdown.goodbyeNanos(), partitions == null ? 0 : partitions.closingNanos());
+        return Math.max(shutdown.goodbyeNanos(), features.closingNanos());
     }
 
     /** Name, bound port and status, for a log. */
@@ -577,11 +541,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         promises.fail(future, failure);
     }
 
-    /** Runs application code where the application wants it. */
-    protected final void onExecutor(Runnable action) {
-        promises.run(action);
-    }
-
     /** The node's name. */
     protected final String name() {
         return setup.name();
@@ -597,16 +556,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return state;
     }
 
-    /** Has the node do something that it may refuse, by throwing; completes when it has. */
-    protected final CompletableFuture<Void> attempt(NodeLoop.Input input) {
-        return promises.attempt(input);
-    }
-
-    /** The same on the loop; returns whether the node has done it, and else fails the promise. */
-    protected final boolean attempt(CompletableFuture<?> promise, NodeLoop.Input input) {
-        return promises.attempt(promise, input);
-    }
-
     /** The same tags, if there is no null in them: whoever gives one wants to know where it is. */
     private static Map<String, String> checkTags(Map<String, String> tags) {
         requireNonNull(tags, "tags is null").forEach((key, value) -> {
@@ -615,8 +564,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         });
         return tags;
     }
-
-    private static final class Assistant implements dev.hearsay.node.feature.Feature {}
 
     /** The narrow view that features get of this node. */
     private final class Context implements FeatureContext {
@@ -715,9 +662,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             List<ListenerEvent> news = new ArrayList<>(events.size());
             for (Event event : events) {
                 onSaid(event);
-                if (partitions != null && event instanceof Event.MemberEvent) {
-                    partitions.onMembersChanged();
-                }
                 if (event instanceof Event.ReachChanged changed) {
                     ReachAdvice.tell(name(), changed, driver.snapshot().live());
                 }
@@ -746,12 +690,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
-            CompletableFuture<Void> released =
-                    partitions == null ? CompletableFuture.completedFuture(null) : partitions.stop();
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
-            onStop().thenCombine(released, (a, b) -> b)
-                    .thenCombine(stopped, (a, b) -> b)
+            onStop().thenCombine(stopped, (a, b) -> b)
                     .thenRun(rejected::close)
                     .thenCompose(ignored -> onClosed())
                     .thenRun(() -> {

@@ -3,13 +3,13 @@ package dev.hearsay.node.partition;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.RequestType;
+import dev.hearsay.node.runtime.Members;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 
 /**
  * Decides when a starting node knows the cluster. Until then it cannot tell a partition that nobody holds from one whose
@@ -41,28 +41,26 @@ final class Arrival {
     }
 
     private final Host host;
-    private final BooleanSupplier joining;
     private final Runnable onChange;
     private final AtomicInteger holds = new AtomicInteger();
     private boolean begun;
     private boolean arrived;
 
-    Arrival(Host host, BooleanSupplier joining, Runnable onChange) {
+    Arrival(Host host, Runnable onChange) {
         this.host = host;
-        this.joining = joining;
         this.onChange = onChange;
     }
 
     /** Returns a node's answer to {@link #STATUS}. Any thread. */
-    static byte[] status(Cluster cluster, boolean joining) {
+    static byte[] status(Members members, boolean joining) {
         return ByteBuffer.allocate(1 + Integer.BYTES)
                 .put((byte) (joining ? 1 : 0))
-                .putInt(live(cluster).size())
+                .putInt(live(members).size())
                 .array();
     }
 
-    private static List<String> live(Cluster cluster) {
-        return cluster.members().stream()
+    private static List<String> live(Members members) {
+        return members.all().stream()
                 .filter(member -> member.status().live() || member.damped())
                 .map(ClusterMember::name)
                 .toList();
@@ -101,11 +99,11 @@ final class Arrival {
         if (host.loop().stopped()) {
             return;
         }
-        if (joining.getAsBoolean()) {
+        if (host.context().joining() || held()) {
             host.loop().schedule(() -> poll(host.loop().nanoTime()), POLL_NANOS);
             return;
         }
-        List<String> live = live(host.cluster());
+        List<String> live = live(host.members());
         boolean enough = live.size() > MAX_ASKED || host.loop().nanoTime() - joinedAt > PATIENCE_NANOS;
         List<CompletableFuture<Boolean>> answers = live.stream()
                 .filter(member -> !enough && !member.equals(host.name()))
@@ -124,7 +122,7 @@ final class Arrival {
 
     /** A member that cannot answer is left to the handover, which asks it again. */
     private CompletableFuture<Boolean> knowsNoMore(String member, int live) {
-        return host.onLoop(host.cluster().request(member, STATUS, Holdings.NO_STATE))
+        return host.onLoop(host.context().request(member, STATUS, Holdings.NO_STATE))
                 .thenApply(ByteBuffer::wrap)
                 .thenApply(status -> status.get() == 0 && status.getInt() <= live)
                 .exceptionally(failure -> true);

@@ -101,7 +101,7 @@ final class Handover {
             peers.addAll();
         }
         arrival = stage;
-        if (host.cluster().self().restarting()) {
+        if (host.members().self().restarting()) {
             stop();
         } else if (changed) {
             restart();

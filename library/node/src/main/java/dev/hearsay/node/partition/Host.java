@@ -1,37 +1,48 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 
 /**
- * The node on which partitions run.
+ * The node on which one map of partitions runs.
  *
- * @param checkGone on the loop: dials a member, and runs the action if its machine refuses the connection
+ * @param callbacks where this map calls the application, which may have given it an executor of its own
  */
-public record Host(
-        Cluster cluster,
-        FeatureContext context,
-        String name,
-        NodeLoop loop,
-        Callbacks callbacks,
-        Promises promises,
-        MessageConfig messages,
-        BiConsumer<String, Runnable> checkGone) {
+record Host(FeatureContext context, Callbacks callbacks) {
     Host withCallbacks(Callbacks other) {
-        return new Host(cluster, context, name, loop, other, promises, messages, checkGone);
+        return new Host(context, other);
+    }
+
+    String name() {
+        return context.name();
+    }
+
+    NodeLoop loop() {
+        return context.loop();
+    }
+
+    Members members() {
+        return context.members();
+    }
+
+    Promises promises() {
+        return context.promises();
+    }
+
+    MessageConfig messages() {
+        return context.setup().messages();
     }
 
     /** Returns a future with the same outcome that completes on the loop. */
     <T> CompletableFuture<T> onLoop(CompletableFuture<T> future) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        var unused = future.whenComplete((value, failure) -> loop.execute(() -> {
+        var unused = future.whenComplete((value, failure) -> loop().execute(() -> {
             if (failure == null) {
                 result.complete(value);
             } else {
@@ -43,13 +54,15 @@ public record Host(
 
     /** Returns whether the member can be asked. A damped one answers, although its status is failed. */
     boolean running(String member) {
-        return cluster.member(member)
+        return members()
+                .find(member)
                 .filter(known -> (known.status().live() || known.damped()) && !known.restarting())
                 .isPresent();
     }
 
     boolean failed(String member) {
-        return cluster.member(member)
+        return members()
+                .find(member)
                 .filter(known -> known.status() == ClusterMember.Status.FAILED && !known.damped())
                 .isPresent();
     }

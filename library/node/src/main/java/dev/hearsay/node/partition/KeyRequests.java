@@ -100,7 +100,7 @@ final class KeyRequests {
                 return;
             }
             Duration left = Duration.ofNanos(Math.max(1, deadline - host.loop().nanoTime()));
-            CompletableFuture<byte[]> sent = host.cluster()
+            CompletableFuture<byte[]> sent = host.context()
                     .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), body);
             attempt = sent;
             var unused = host.onLoop(sent).whenComplete((reply, failure) -> {

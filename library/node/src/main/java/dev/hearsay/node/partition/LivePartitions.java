@@ -104,17 +104,17 @@ final class LivePartitions implements Partitions {
 
     private List<ClusterMember> members() {
         String closedTag = NodePartitions.closedTag(name);
-        Stream<ClusterMember> members = host.cluster().members().stream()
-                .filter(member -> !member.tags().containsKey(closedTag));
+        Stream<ClusterMember> members =
+                host.members().all().stream().filter(member -> !member.tags().containsKey(closedTag));
         if (service == null) {
             return members.toList();
         }
-        Set<String> listed = host.cluster().services().allInstances(service).stream()
+        Set<String> listed = host.context().feature(NodeServices.class).allInstances(service).stream()
                 .map(ServiceInstance::member)
                 .collect(Collectors.toCollection(TreeSet::new));
         // The catalog drops a failed member, and does not list it again while it is damped.
-        providers.removeIf(provider -> host.cluster()
-                .member(provider)
+        providers.removeIf(provider -> host.members()
+                .find(provider)
                 .filter(member -> member.status() == ClusterMember.Status.FAILED)
                 .isEmpty());
         providers.addAll(listed);

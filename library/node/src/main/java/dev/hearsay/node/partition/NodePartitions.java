@@ -8,6 +8,9 @@ import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Event;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.wire.Tags;
 import java.util.HashMap;
@@ -19,14 +22,13 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** All partition maps of one node. Runs on the loop, unless stated otherwise. */
-public final class NodePartitions implements Partitions.Lifecycle {
+public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private static final Logger log = LoggerFactory.getLogger(NodePartitions.class);
     private static final String CLOSED_TAG = "hearsay-closed/";
 
@@ -47,22 +49,20 @@ public final class NodePartitions implements Partitions.Lifecycle {
     private @Nullable Map<String, String> refusedTags;
     private volatile CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
 
-    /**
-     * Starts nothing; any thread.
-     *
-     * @param joining whether the node still waits for its first answers from seeds
-     */
-    public NodePartitions(Host host, BooleanSupplier joining) {
-        this.host = host;
-        this.arrival = new Arrival(host, joining, this::onMembersChanged);
+    /** Starts nothing; any thread. */
+    public NodePartitions(FeatureContext context) {
+        this.host = new Host(context, context.callbacks());
+        this.arrival = new Arrival(host, this::onMembersChanged);
     }
 
     /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
-    public static void assist(Cluster cluster, Requests requests, BooleanSupplier joining) {
-        requests.register(Routes.RELAY, request -> Routes.relay(cluster, request.payload()));
-        requests.register(
-                Arrival.STATUS,
-                request -> CompletableFuture.completedFuture(Arrival.status(cluster, joining.getAsBoolean())));
+    public static void assist(FeatureContext context, Requests requests) {
+        requests.register(Routes.RELAY, request -> Routes.relay(context, request.payload()));
+        requests.register(Arrival.STATUS, request -> {
+            NodePartitions own = context.started(NodePartitions.class);
+            boolean joining = context.joining() || (own != null && own.arrival.held());
+            return CompletableFuture.completedFuture(Arrival.status(context.members(), joining));
+        });
     }
 
     /** Returns the tag that takes a member out of the maps with this name. */
@@ -118,8 +118,8 @@ public final class NodePartitions implements Partitions.Lifecycle {
 
     private void handle(
             String prefix, String name, BiFunction<Handover, Request<byte[]>, CompletableFuture<byte[]>> handler) {
-        host.cluster()
-                .onRequestAsync(
+        host.context()
+                .onRequest(
                         RequestType.of(prefix + name),
                         request -> CompletableFuture.completedFuture(name)
                                 .thenComposeAsync(
@@ -144,8 +144,16 @@ public final class NodePartitions implements Partitions.Lifecycle {
         open.remove(partitions);
     }
 
-    /** The node has published other members. */
-    public void onMembersChanged() {
+    @Override
+    public void onEvents(List<Event> events) {
+        for (Event event : events) {
+            if (event instanceof Event.MemberEvent) {
+                onMembersChanged();
+            }
+        }
+    }
+
+    private void onMembersChanged() {
         open.forEach(LivePartitions::onMembersChanged);
         if (withdrawn || !closedNames.isEmpty()) {
             // The application may have replaced the tags.
@@ -156,11 +164,6 @@ public final class NodePartitions implements Partitions.Lifecycle {
     @Override
     public Cluster.Subscription hold() {
         return arrival.hold();
-    }
-
-    /** Returns whether the application has said that it is still starting; any thread. */
-    public boolean held() {
-        return arrival.held();
     }
 
     @Override
@@ -175,7 +178,7 @@ public final class NodePartitions implements Partitions.Lifecycle {
         return result;
     }
 
-    /** Hands all partitions over within the time, and then runs the goodbye. */
+    @Override
     public void leave(long atMostNanos, Runnable goodbye) {
         handedOver = all(partitions -> partitions.leave(atMostNanos));
         withdrawn |= !handedOver.isDone();
@@ -183,17 +186,17 @@ public final class NodePartitions implements Partitions.Lifecycle {
         var unused = handedOver.thenRun(goodbye);
     }
 
-    /** Runs the action when the maps that the application has closed are handed over. */
-    public void afterClosedMaps(Runnable action) {
+    @Override
+    public void afterClosing(Runnable action) {
         var unused = all(LivePartitions::closing).thenRun(action);
     }
 
-    /** Returns how long {@link #afterClosedMaps} may wait, in nanoseconds; any thread. */
+    @Override
     public long closingNanos() {
         return open.stream().mapToLong(LivePartitions::closingNanos).max().orElse(0);
     }
 
-    /** Returns whether partitions are on their way to others, which takes requests; any thread. */
+    @Override
     public boolean handingOver() {
         return !handedOver.isDone() || closingNanos() > 0;
     }
@@ -204,7 +207,7 @@ public final class NodePartitions implements Partitions.Lifecycle {
 
     /** Takes this node out of maps by tags. The status "leaving" would not do: it ends by itself, and joiners miss it. */
     private void updateTags() {
-        ClusterMember self = host.cluster().self();
+        ClusterMember self = host.members().self();
         Map<String, String> tags = new TreeMap<>(self.tags());
         tags.keySet().removeIf(tag -> tag.startsWith(CLOSED_TAG));
         if (withdrawn) {
@@ -230,7 +233,8 @@ public final class NodePartitions implements Partitions.Lifecycle {
         }
     }
 
-    /** The node has stopped. Closes all maps, and completes when their last callbacks have run or had their time. */
+    /** Closes all maps, and completes when their last callbacks have run or had their time. */
+    @Override
     public CompletableFuture<Void> stop() {
         return all(LivePartitions::onNodeStopped);
     }

@@ -160,7 +160,7 @@ final class PartitionsBuilder implements Partitions.Builder {
 
     @Override
     public Partitions build() {
-        if (host.cluster().closed().isDone()) {
+        if (host.context().closed()) {
             throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
         }
         HandoverSettings handover = handsOver

@@ -55,7 +55,7 @@ final class Peers {
         failed.removeIf(name -> !host.failed(name));
         names.removeIf(name -> !host.running(name));
         map.members().forEach(this::add);
-        for (ClusterMember member : host.cluster().members()) {
+        for (ClusterMember member : host.members().all()) {
             if (member.tags().containsKey(Partitions.LEAVING_TAG)
                     || member.tags().containsKey(NodePartitions.closedTag(handover))) {
                 add(member.name());
@@ -65,7 +65,7 @@ final class Peers {
 
     /** Adds every running member. Those without this handover drop out when they are asked. */
     void addAll() {
-        host.cluster().members().forEach(member -> add(member.name()));
+        host.members().all().forEach(member -> add(member.name()));
     }
 
     private void add(String name) {
@@ -104,7 +104,7 @@ final class Peers {
     /** Returns whether a peer is marked as leaving although it has not begun to hand over. The mark may be a stale one. */
     boolean anyMayStay() {
         return names.stream()
-                .flatMap(name -> host.cluster().member(name).stream())
+                .flatMap(name -> host.members().find(name).stream())
                 .anyMatch(member -> member.status() == ClusterMember.Status.LEAVING
                         && !member.tags().containsKey(Partitions.LEAVING_TAG));
     }
@@ -148,7 +148,7 @@ final class Peers {
         for (String peer : theirs.silent()) {
             add(peer);
             if (!silences.witnessed(peer)
-                    && (host.failed(peer) || host.cluster().member(peer).isEmpty())) {
+                    && (host.failed(peer) || host.members().find(peer).isEmpty())) {
                 unasked.add(peer);
             }
         }

@@ -1,6 +1,5 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
@@ -8,6 +7,7 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.wire.Capability;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -49,14 +49,14 @@ final class Routes {
     }
 
     /** Forwards another member's request. An empty reply says that the target has no handler. Any thread. */
-    static CompletableFuture<byte[]> relay(Cluster cluster, byte[] payload) {
+    static CompletableFuture<byte[]> relay(FeatureContext context, byte[] payload) {
         ByteBuffer in = ByteBuffer.wrap(payload);
         String target = Texts.read(in);
         String name = Texts.read(in);
         if (!name.startsWith(INVENTORY) && !name.startsWith(TAKE)) {
             throw new IllegalArgumentException("only the requests of a handover are forwarded");
         }
-        return cluster.request(target, timed(RequestType.of(name), name), Texts.rest(in))
+        return context.request(target, timed(RequestType.of(name), name), Texts.rest(in))
                 .handle((reply, failure) -> {
                     if (failure != null && !absent(failure)) {
                         throw new CompletionException(failure);
@@ -75,7 +75,7 @@ final class Routes {
         detours.values().removeIf(detour -> host.loop().nanoTime() - detour.since() > DETOUR_NANOS);
         Detour known = detours.get(member);
         CompletableFuture<byte[]> first = known == null
-                ? host.onLoop(host.cluster().request(member, timed(RequestType.of(name), name), payload))
+                ? host.onLoop(host.context().request(member, timed(RequestType.of(name), name), payload))
                 : through(known.relay(), member, name, payload);
         return first.exceptionallyCompose(failure -> {
             Throwable cause = Promises.cause(failure);
@@ -89,7 +89,7 @@ final class Routes {
     }
 
     private CompletableFuture<byte[]> detour(String member, String name, byte[] payload, Throwable direct, int tried) {
-        List<String> relays = host.cluster().members().stream()
+        List<String> relays = host.members().all().stream()
                 .filter(each -> each.status() == ClusterMember.Status.ALIVE
                         && each.capabilities().contains(Capability.LINKS))
                 .map(ClusterMember::name)
@@ -112,7 +112,7 @@ final class Routes {
 
     private CompletableFuture<byte[]> through(String relay, String member, String name, byte[] payload) {
         byte[] wrapped = Texts.encode(List.of(member, name), payload);
-        return host.onLoop(host.cluster().request(relay, timed(RELAY, name), wrapped))
+        return host.onLoop(host.context().request(relay, timed(RELAY, name), wrapped))
                 .handle((reply, failure) -> {
                     if (failure != null) {
                         // A relay of an earlier release has no handler. That says nothing about the target.

@@ -78,7 +78,7 @@ final class Silences {
         }
         long left = silence.deadline - host.loop().nanoTime();
         if (left > 0) {
-            host.checkGone().accept(member, () -> end(member, silence, Stage.GONE));
+            host.context().links().checkGone(member, () -> end(member, silence, Stage.GONE));
             reconnect(member);
             host.loop().schedule(() -> check(member, silence), Math.min(left, CHECK_NANOS));
         } else {
