@@ -58,6 +58,7 @@ import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -172,7 +173,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** What became of what the node keeps beyond its process, by name; any thread. */
     protected Map<String, Long> kept() {
-        return Map.of();
+        return Collections.emptyMap();
     }
 
     // ---- what applications see
@@ -215,7 +216,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
-        Map<String, String> added = Map.copyOf(checkTags(requireNonNull(set, "set is null")));
+        Map<String, String> added = new TreeMap<>(checkTags(requireNonNull(set, "set is null")));
         List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
         CompletableFuture<Void> result = promise();
         command(() -> {

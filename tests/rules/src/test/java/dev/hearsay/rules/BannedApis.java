@@ -98,6 +98,19 @@ final class BannedApis {
                 .toList();
     }
 
+    /**
+     * Checks the node's capabilities. They log and have futures, but the driver's loop is their only thread, and they
+     * open no socket.
+     */
+    static List<String> checkNode(Iterable<JavaClass> classes) {
+        Pattern threads = Pattern.compile(
+                " uses java\\.(lang\\.Thread\\w*|util\\.Timer|nio\\.channels\\.(Selector|\\w*(Socket|Datagram)Channel)|net\\.\\w*Socket"
+                        + "|util\\.concurrent\\.(Executors|\\w*Pool\\w*|Scheduled\\w+|locks\\.LockSupport)): ");
+        return Stream.concat(
+                        checkFixture(classes).stream(), check(classes).stream().filter(threads.asPredicate()))
+                .toList();
+    }
+
     static List<String> check(Iterable<JavaClass> classes) {
         Set<String> problems = new LinkedHashSet<>();
         for (JavaClass type : classes) {

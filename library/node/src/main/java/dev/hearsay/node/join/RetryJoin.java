@@ -9,6 +9,7 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PublishedView;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -53,7 +54,7 @@ final class RetryJoin {
     private boolean told;
     private long aloneSince;
     private long members = -1;
-    private Set<Address> live = Set.of();
+    private Set<Address> live = Collections.emptySet();
 
     /**
      * Makes it for a node; {@link #begin} begins.

@@ -12,7 +12,7 @@ import dev.hearsay.wire.Capability;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +39,7 @@ final class Routes {
     private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final Host host;
-    private final Map<String, Detour> detours = new HashMap<>();
+    private final Map<String, Detour> detours = new LinkedHashMap<>();
     private int nextRelay;
 
     private record Detour(String relay, long since) {}

@@ -3,6 +3,7 @@ package dev.hearsay.node.partition;
 import dev.hearsay.api.partition.PartitionMap;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ final class Transfers {
     private final Host host;
     private final String handover;
     private final Routes routes;
-    private final Map<Integer, Map<Source, CompletableFuture<byte[]>>> transfers = new HashMap<>();
+    private final Map<Integer, Map<Source, CompletableFuture<byte[]>>> transfers = new LinkedHashMap<>();
 
     /** A member's state of one lineage never changes once it is released. */
     private record Source(String member, Lineage lineage) {}

@@ -4,13 +4,14 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
+import java.util.Collections;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** What a member's metadata says. It is most of a member's memory, so members with the same metadata share it. Immutable. */
 record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
-    private static final DecodedMeta NOTHING = new DecodedMeta(Bytes.EMPTY, Map.of(), new Trailer(Set.of(), 0));
+    private static final DecodedMeta NOTHING =
+            new DecodedMeta(Bytes.EMPTY, Collections.emptyMap(), new Trailer(Collections.emptySet(), 0));
 
     /** One value for each hash slot. A collision only costs another decoding. */
     private static final AtomicReferenceArray<DecodedMeta> RECENT = new AtomicReferenceArray<>(509);

@@ -26,7 +26,7 @@ public final class Readings implements Cluster.Subscription {
     private final Consumer<Reading> reader;
     private volatile boolean closed;
     private long countedVersion = -1;
-    private Map<Status, Integer> members = Map.of();
+    private Map<Status, Integer> members = Collections.emptyMap();
 
     public Readings(NodeLoop loop, State state, Consumer<Reading> reader) {
         this.loop = loop;
