@@ -44,7 +44,7 @@ final class StreamClient {
     private final ChannelContext channels;
     private final StreamCodec codec;
     private final Traffic traffic;
-    private final Map<Long, Exchange> open = new HashMap<>();
+    private final Map<Long, Outgoing> open = new HashMap<>();
 
     /** The join that is being started at this moment, so that the stream it opens can be abandoned with it. */
     private long join = NodeDriver.NO_JOIN;
@@ -69,24 +69,24 @@ final class StreamClient {
     /** Opens a stream for the node. */
     void open(long stream, Address to, StreamMessage request) {
         traffic.count(Traffic.Kind.STREAMS_OUT);
-        Exchange exchange = new Exchange(stream, join, to, request);
-        open.put(stream, exchange);
-        exchange.begin();
+        Outgoing outgoing = new Outgoing(stream, join, to, request);
+        open.put(stream, outgoing);
+        outgoing.begin();
     }
 
     /** Ends a held stream without a word to the node. */
     void close(long stream) {
-        Exchange exchange = open.get(stream);
-        if (exchange != null) {
-            exchange.end();
+        Outgoing outgoing = open.get(stream);
+        if (outgoing != null) {
+            outgoing.end();
         }
     }
 
     /** Fails the streams of that join. */
     void cancel(long number) {
-        for (Exchange exchange : new ArrayList<>(open.values())) {
-            if (exchange.join == number) {
-                exchange.fail(StreamFailure.CANCELLED, "");
+        for (Outgoing outgoing : new ArrayList<>(open.values())) {
+            if (outgoing.join == number) {
+                outgoing.fail(StreamFailure.CANCELLED, "");
             }
         }
     }
@@ -100,13 +100,13 @@ final class StreamClient {
         if (!(request instanceof StreamMessage.PushPull arrived) || !arrived.join()) {
             return;
         }
-        for (Exchange exchange : open.values()) {
-            if (exchange.join != NodeDriver.NO_JOIN
-                    && exchange.asked
-                    && exchange.request instanceof StreamMessage.PushPull sent
+        for (Outgoing outgoing : open.values()) {
+            if (outgoing.join != NodeDriver.NO_JOIN
+                    && outgoing.asked
+                    && outgoing.request instanceof StreamMessage.PushPull sent
                     && sent.claims().equals(arrived.claims())
-                    && !isAnother(exchange.to)) {
-                joins.reachedSelf(exchange.join);
+                    && !isAnother(outgoing.to)) {
+                joins.reachedSelf(outgoing.join);
             }
         }
     }
@@ -122,13 +122,13 @@ final class StreamClient {
 
     /** Closes all streams; the node hears nothing of it, because it has stopped. */
     void close() {
-        for (Exchange exchange : new ArrayList<>(open.values())) {
-            exchange.end();
+        for (Outgoing outgoing : new ArrayList<>(open.values())) {
+            outgoing.end();
         }
     }
 
     /** One stream. */
-    private final class Exchange extends SimpleChannelInboundHandler<ByteBuf> {
+    private final class Outgoing extends SimpleChannelInboundHandler<ByteBuf> {
         private final long stream;
         private final long join;
         private final Address to;
@@ -145,7 +145,7 @@ final class StreamClient {
 
         private boolean ended;
 
-        Exchange(long stream, long join, Address to, StreamMessage request) {
+        Outgoing(long stream, long join, Address to, StreamMessage request) {
             this.stream = stream;
             this.join = join;
             this.to = to;

@@ -75,7 +75,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     private final ServerChannelRecvByteBufAllocator batch = new ServerChannelRecvByteBufAllocator();
 
     /** Oldest first. */
-    private final Map<Long, Exchange> open = new LinkedHashMap<>();
+    private final Map<Long, Incoming> open = new LinkedHashMap<>();
 
     /** Streams that stay open. */
     private final Map<Long, Channel> kept = new LinkedHashMap<>();
@@ -113,16 +113,16 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
     /** Sends the node's reply and ends that stream. */
     void reply(long stream, StreamMessage reply) {
-        Exchange exchange = open.get(stream);
-        if (exchange != null) {
-            exchange.reply(reply);
+        Incoming incoming = open.get(stream);
+        if (incoming != null) {
+            incoming.reply(reply);
         }
     }
 
     /** Ends a held stream without a word to the node. */
     void close(long stream) {
-        Exchange exchange = open.get(stream);
-        Channel channel = exchange == null ? kept.remove(stream) : exchange.channel;
+        Incoming incoming = open.get(stream);
+        Channel channel = incoming == null ? kept.remove(stream) : incoming.channel;
         if (channel != null) {
             channel.close();
         }
@@ -131,8 +131,8 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     /** Closes all streams at once, and accepts no more. */
     void close(PromiseCombiner closing) {
         closing.add(listening.close());
-        for (Exchange exchange : new ArrayList<>(open.values())) {
-            closing.add(exchange.channel.close());
+        for (Incoming incoming : new ArrayList<>(open.values())) {
+            closing.add(incoming.channel.close());
         }
         for (Channel channel : new ArrayList<>(kept.values())) {
             closing.add(channel.close());
@@ -142,17 +142,17 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel channel = (Channel) accepted;
-        Exchange exchange = new Exchange(++lastStream, channel);
-        open.put(exchange.stream, exchange);
+        Incoming incoming = new Incoming(++lastStream, channel);
+        open.put(incoming.stream, incoming);
         traffic.count(Traffic.Kind.STREAMS_IN);
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         LinkChannel.sizeReads(channel);
-        channel.pipeline().addLast(exchange);
+        channel.pipeline().addLast(incoming);
         listening.eventLoop().register(channel).addListener(registered -> {
             if (!registered.isSuccess()) {
                 channel.unsafe().closeForcibly();
-                exchange.ended();
+                incoming.ended();
             }
         });
     }
@@ -187,7 +187,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         listening.config().setAutoRead(room > 0);
         if (room <= 0 && !makingRoom) {
             makingRoom = true;
-            Exchange oldest = open.values().iterator().next();
+            Incoming oldest = open.values().iterator().next();
             long wait = Math.max(0, timeoutNanos / PATIENCE_SHARE - oldest.age());
             listening.eventLoop().schedule(this::makeRoom, wait, TimeUnit.NANOSECONDS);
         }
@@ -199,7 +199,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         if (open.size() < MAX_OPEN || !listening.isOpen()) {
             return;
         }
-        Exchange oldest = open.values().iterator().next();
+        Incoming oldest = open.values().iterator().next();
         if (oldest.age() < timeoutNanos / PATIENCE_SHARE) {
             admit();
         } else {
@@ -209,23 +209,23 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
     /** Too many bytes are held: closes the stream that sent most of them. */
     private void holdLess() {
-        Exchange largest = null;
-        for (Exchange exchange : open.values()) {
-            largest = largest == null || exchange.received > largest.received ? exchange : largest;
+        Incoming largest = null;
+        for (Incoming incoming : open.values()) {
+            largest = largest == null || incoming.received > largest.received ? incoming : largest;
         }
         if (largest != null) {
             displace(largest);
         }
     }
 
-    private void displace(Exchange exchange) {
+    private void displace(Incoming incoming) {
         traffic.count(Traffic.Kind.STREAMS_IN_DISPLACED);
-        log.debug("stream from {} makes room for others", exchange.channel.remoteAddress());
-        exchange.channel.close();
+        log.debug("stream from {} makes room for others", incoming.channel.remoteAddress());
+        incoming.channel.close();
     }
 
     /** One stream. */
-    private final class Exchange extends SimpleChannelInboundHandler<ByteBuf> {
+    private final class Incoming extends SimpleChannelInboundHandler<ByteBuf> {
         private final long stream;
         private final Channel channel;
         private final StreamDecoder decoder = codec.requestDecoder();
@@ -237,7 +237,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
 
         private boolean answered;
 
-        Exchange(long stream, Channel channel) {
+        Incoming(long stream, Channel channel) {
             this.stream = stream;
             this.channel = channel;
             if (driver.wire().serf()

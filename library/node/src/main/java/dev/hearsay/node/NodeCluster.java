@@ -121,7 +121,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Puts a node together; the driver begins later. */
     protected NodeCluster(NodeSetup setup, Parts<D> parts) {
         this.setup = setup;
-        this.driver = parts.driver(new Surroundings());
+        this.driver = parts.driver(new Dispatcher());
         this.closed = driver.promise();
         this.shutdown = new Shutdown(driver);
         Callbacks given = setup.callbacks();
@@ -635,7 +635,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     /** Takes what the node says, on its loop: some of it is for the application's listeners, the rest for a part of this. */
-    private final class Surroundings implements NodeHost {
+    private final class Dispatcher implements NodeHost {
         @Override
         public Connection.Listener onLink(Connection connection) {
             return links().accept(connection);

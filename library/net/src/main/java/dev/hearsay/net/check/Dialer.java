@@ -21,7 +21,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
 /** Connects to the addresses of a host in turn, since a service on {@code localhost} often listens on only one. Used on the loop. */
-@SuppressWarnings("FutureReturnValueIgnored") // Each outcome goes to the exchange.
+@SuppressWarnings("FutureReturnValueIgnored") // Each outcome goes to the attempt.
 final class Dialer {
     private final Transport transport;
     private final EventLoop loop;
@@ -36,14 +36,14 @@ final class Dialer {
         this.resolvers = Executors.newCachedThreadPool(threads);
     }
 
-    void dial(Exchange exchange, Duration timeout) {
+    void dial(Attempt attempt, Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
-        resolve(exchange.endpoint().host())
-                .thenAcceptAsync(addresses -> connect(exchange, addresses, deadline), loop)
+        resolve(attempt.endpoint().host())
+                .thenAcceptAsync(addresses -> connect(attempt, addresses, deadline), loop)
                 .whenCompleteAsync(
                         (started, failure) -> {
                             if (failure != null) {
-                                exchange.fail(failure);
+                                attempt.fail(failure);
                             }
                         },
                         loop);
@@ -68,28 +68,28 @@ final class Dialer {
         }
     }
 
-    private void connect(Exchange exchange, List<InetAddress> addresses, long deadline) {
-        if (exchange.ended()) {
+    private void connect(Attempt attempt, List<InetAddress> addresses, long deadline) {
+        if (attempt.ended()) {
             return;
         }
-        exchange.awaits("connection");
+        attempt.awaits("connection");
         boolean last = addresses.size() == 1;
         // An address that drops packets gets only its share of the time.
         long share = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()) / addresses.size();
-        ChannelFuture attempt = new Bootstrap()
+        ChannelFuture connecting = new Bootstrap()
                 .group(loop)
                 .channel(transport.streamType())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, last ? 0 : (int) Math.max(1, share))
                 .handler(new ChannelInboundHandlerAdapter())
-                .connect(addresses.get(0), exchange.endpoint().port());
-        exchange.onEnd(loop, () -> attempt.channel().close());
-        attempt.addListener(done -> {
+                .connect(addresses.get(0), attempt.endpoint().port());
+        attempt.onEnd(loop, () -> connecting.channel().close());
+        connecting.addListener(done -> {
             if (done.isSuccess()) {
-                exchange.connected(attempt.channel());
+                attempt.connected(connecting.channel());
             } else if (last) {
-                exchange.fail(done.cause());
+                attempt.fail(done.cause());
             } else {
-                connect(exchange, addresses.subList(1, addresses.size()), deadline);
+                connect(attempt, addresses.subList(1, addresses.size()), deadline);
             }
         });
     }

@@ -13,7 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
-/** Runs a bounded number of {@link Exchange}s on an event loop of their own, where TLS handshakes cannot delay a node. Thread-safe. */
+/** Runs a bounded number of {@link Attempt}s on an event loop of their own, where TLS handshakes cannot delay a node. Thread-safe. */
 @SuppressWarnings("FutureReturnValueIgnored") // Each outcome arrives in the result of its run.
 final class NetworkChecks {
     private final EventLoopGroup group;
@@ -65,32 +65,32 @@ final class NetworkChecks {
         CompletableFuture<Result> verdict = new CompletableFuture<>();
         run.result.whenComplete((result, cancelled) -> verdict.cancel(false));
         try {
-            Exchange exchange = exchange(target, redirects, verdict);
+            Attempt attempt = attempt(target, redirects, verdict);
             long leftNanos = deadline - System.nanoTime();
-            Future<?> timer = loop.schedule(() -> exchange.timeOut(run.timeout), leftNanos, TimeUnit.NANOSECONDS);
-            exchange.onEnd(loop, () -> timer.cancel(false));
+            Future<?> timer = loop.schedule(() -> attempt.timeOut(run.timeout), leftNanos, TimeUnit.NANOSECONDS);
+            attempt.onEnd(loop, () -> timer.cancel(false));
             verdict.thenAccept(result -> {
-                CheckTarget next = exchange.next();
+                CheckTarget next = attempt.next();
                 if (next == null) {
                     run.result.complete(result);
                 } else {
                     ask(run, next, redirects + 1, deadline);
                 }
             });
-            dialer.dial(exchange, Duration.ofNanos(leftNanos));
+            dialer.dial(attempt, Duration.ofNanos(leftNanos));
         } catch (RuntimeException | LinkageError e) {
             run.result.completeExceptionally(e);
         }
     }
 
-    private static Exchange exchange(CheckTarget target, int redirects, CompletableFuture<Result> verdict) {
+    private static Attempt attempt(CheckTarget target, int redirects, CompletableFuture<Result> verdict) {
         if (target instanceof CheckTarget.Http http) {
-            return new HttpExchange(http, redirects, verdict);
+            return new HttpAttempt(http, redirects, verdict);
         }
         if (target instanceof CheckTarget.Grpc grpc) {
-            return new GrpcExchange(grpc, verdict);
+            return new GrpcAttempt(grpc, verdict);
         }
-        return new TcpExchange((CheckTarget.Tcp) target, verdict);
+        return new TcpAttempt((CheckTarget.Tcp) target, verdict);
     }
 
     void close() {

@@ -15,7 +15,7 @@ import java.util.List;
  */
 record ResolvConf(List<String> search, int ndots) {
     private static final String NDOTS = "ndots:";
-    private static final int MOST_NDOTS = 15;
+    private static final int MAX_NDOTS = 15;
 
     /** Reads the file. The last line of a kind counts, as with the system's resolver. */
     static ResolvConf read(Path file) throws IOException {
@@ -31,7 +31,7 @@ record ResolvConf(List<String> search, int ndots) {
             } else if (words[0].equals("options")) {
                 for (String option : rest) {
                     ndots = option.matches(NDOTS + "\\d{1,4}")
-                            ? Math.min(MOST_NDOTS, Integer.parseInt(option.substring(NDOTS.length())))
+                            ? Math.min(MAX_NDOTS, Integer.parseInt(option.substring(NDOTS.length())))
                             : ndots;
                 }
             }

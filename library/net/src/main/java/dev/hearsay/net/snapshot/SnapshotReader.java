@@ -49,7 +49,7 @@ final class SnapshotReader {
     private static final String EVENT_CLOCK = "event-clock: ";
     private static final String QUERY_CLOCK = "query-clock: ";
 
-    private static final int MOST_TO_RECOGNISE = 1 << 20;
+    private static final int MAX_BYTES_TO_RECOGNISE = 1 << 20;
     private static final Pattern KNOWN_LINE =
             Pattern.compile("^((not-)?alive: .|((event|query)-)?clock: [0-9]|coordinate: |leave$)", Pattern.MULTILINE);
 
@@ -93,7 +93,7 @@ final class SnapshotReader {
      * @throws IOException if the stream does
      */
     static boolean isSnapshot(InputStream in) throws IOException {
-        String text = new String(in.readNBytes(MOST_TO_RECOGNISE), StandardCharsets.ISO_8859_1);
+        String text = new String(in.readNBytes(MAX_BYTES_TO_RECOGNISE), StandardCharsets.ISO_8859_1);
         return ALIVE.startsWith(text)
                 || text.chars().allMatch(each -> each == 0)
                 || KNOWN_LINE.matcher(text).find();

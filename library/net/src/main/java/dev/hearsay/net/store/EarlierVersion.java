@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EarlierVersion {
     /** How many versions are looked at until one says so. */
-    private static final int MOST_STEPS = 100;
+    private static final int MAX_STEPS = 100;
 
     private static final Logger log = LoggerFactory.getLogger(EarlierVersion.class);
 
@@ -48,7 +48,7 @@ final class EarlierVersion {
 
     private static void collect(MVStore store, List<Entry> found) {
         long newest = store.getCurrentVersion();
-        for (long version = newest; version > Math.max(0, newest - MOST_STEPS); version--) {
+        for (long version = newest; version > Math.max(0, newest - MAX_STEPS); version--) {
             long onDisk = onDisk(store, version);
             if (onDisk >= 0) {
                 found.addAll(read(store));

@@ -32,7 +32,7 @@ public final class FallbackExecutor implements Executor {
 
     private final String node;
     private final Executor wanted;
-    private final Executor other;
+    private final Executor spare;
 
     /** Threads that are inside a callback. */
     private final Set<Thread> inside = ConcurrentHashMap.newKeySet();
@@ -48,17 +48,17 @@ public final class FallbackExecutor implements Executor {
      * Hands over to one of two.
      *
      * @param wanted where the application wants it
-     * @param other where it goes if that cannot be, or is shut down; the same if there is nothing else
+     * @param spare where it goes if that cannot be, or is shut down; the same if there is nothing else
      */
-    public FallbackExecutor(String node, Executor wanted, Executor other) {
+    public FallbackExecutor(String node, Executor wanted, Executor spare) {
         this.node = node;
         this.wanted = wanted;
-        this.other = other;
+        this.spare = spare;
     }
 
     /** The application's executor, for its listeners: they run there or not at all. */
     public Executor listeners(Executor executor) {
-        return wanted == other ? executor : new Watched(executor, this);
+        return wanted == spare ? executor : new Watched(executor, this);
     }
 
     /** Returns whether an executor, or the one behind {@link #listeners}, is known to reject tasks for good. */
@@ -87,7 +87,7 @@ public final class FallbackExecutor implements Executor {
 
     @Override
     public void execute(Runnable action) {
-        if (wanted == other) {
+        if (wanted == spare) {
             wanted.execute(action);
             return;
         }
@@ -107,7 +107,7 @@ public final class FallbackExecutor implements Executor {
 
     /** The same for what nobody waits for: see {@link BatchingExecutor#executeForNews}. */
     void executeForNews(Runnable action) {
-        if (wanted == other && wanted instanceof BatchingExecutor batching) {
+        if (wanted == spare && wanted instanceof BatchingExecutor batching) {
             batching.executeForNews(action);
         } else {
             execute(action);
@@ -116,7 +116,7 @@ public final class FallbackExecutor implements Executor {
 
     private void beginToWatch() {
         try {
-            other.execute(this::watch);
+            spare.execute(this::watch);
         } catch (RejectedExecutionException e) {
             watching.set(false); // The last node has stopped: nothing is left that a callback could wait for.
         }
@@ -134,7 +134,7 @@ public final class FallbackExecutor implements Executor {
             }
             boolean stuck = first != null && somebodyWaits();
             if (stuck && first == suspected) {
-                turnToTheOther();
+                useSpare();
             }
             suspected = stuck ? first : null;
         } while (!waiting.isEmpty() || !mayEnd());
@@ -150,7 +150,7 @@ public final class FallbackExecutor implements Executor {
         return inside.stream().anyMatch(thread -> thread.getState() != Thread.State.RUNNABLE);
     }
 
-    private void turnToTheOther() {
+    private void useSpare() {
         if (told.compareAndSet(false, true)) {
             log.warn(
                     "node '{}': a callback waits, and the application's executor has no other thread for what futures lead to; it runs on another "
@@ -186,7 +186,7 @@ public final class FallbackExecutor implements Executor {
             Runnable action = getAndSet(null);
             if (action != null) {
                 try {
-                    other.execute(action);
+                    spare.execute(action);
                 } catch (RejectedExecutionException e) {
                     action.run(); // On one of its last threads.
                 }

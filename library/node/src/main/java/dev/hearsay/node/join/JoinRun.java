@@ -28,13 +28,13 @@ final class JoinRun {
     private static final JoinResult.Seed NEEDLESS = new JoinResult.Seed("", "", false, 0, "");
 
     /** A name may take so long to be looked up, however soon members answer each other: DNS servers are elsewhere. */
-    private static final Duration LEAST_LOOK_UP = Duration.ofSeconds(5);
+    private static final Duration MIN_LOOK_UP = Duration.ofSeconds(5);
 
     /** Whoever has not answered by then keeps nobody waiting. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
     /** Most attempts under way at once, where they begin with few. */
-    private static final int MOST = 64;
+    private static final int MAX_ATTEMPTS = 64;
 
     private final NodeLoop loop;
     private final List<Seed> seeds;
@@ -87,7 +87,7 @@ final class JoinRun {
         this.loop = loop;
         this.seeds = seeds;
         this.replay = replay;
-        this.lookUpNanos = Math.max(setup.config().streamTimeoutNanos(), LEAST_LOOK_UP.toNanos());
+        this.lookUpNanos = Math.max(setup.config().streamTimeoutNanos(), MIN_LOOK_UP.toNanos());
         this.few = few;
         this.room = few;
         this.needless = needless;
@@ -158,7 +158,7 @@ final class JoinRun {
 
     private void widen() {
         widening = false;
-        room = Math.max(few, Math.min(room + few, MOST));
+        room = Math.max(few, Math.min(room + few, MAX_ATTEMPTS));
         next();
     }
 

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NameHolderCheck {
     /** How long the others have to give a silent holder up. */
-    private static final Duration MOST = Duration.ofSeconds(60);
+    private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
 
@@ -86,7 +86,7 @@ final class NameHolderCheck {
     private void heard(PendingJoins.Outcome outcome) {
         if (outcome.holder() == null) {
             onVerdict.accept(outcome);
-        } else if (loop.nanoTime() - since < MOST.toNanos()) {
+        } else if (loop.nanoTime() - since < MAX_WAIT.toNanos()) {
             await();
         } else {
             refuse();

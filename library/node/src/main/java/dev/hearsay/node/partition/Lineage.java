@@ -4,6 +4,10 @@ package dev.hearsay.node.partition;
  * Orders the states of one partition. The state that began first wins, so a node that starts alone cannot replace the
  * cluster's state with an empty one. Among its copies, the latest wins.
  *
+ * <p>This decides which state survives a split. A has held a partition since 9:00, and B, cut off, began it anew at 9:05.
+ * When they meet, A's lineage {@linkplain #beats beats} B's, and B's state is dropped. An owner that does not work on the
+ * partition yet takes the best state in {@code Round.acquire}. One that does gives way in {@code Handover.onInventory}.
+ *
  * @param beganMillis the time of day at which a member acquired the partition without state
  * @param handovers how often it has been acquired since
  */

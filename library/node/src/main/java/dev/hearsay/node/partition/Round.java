@@ -164,6 +164,7 @@ final class Round {
             return CompletableFuture.failedFuture(
                     new IllegalStateException(unasked + " may still hold partitions, and cannot be asked"));
         }
+        // Every copy is released, and the one with the best lineage becomes the state.
         Lineage best = holdings.item(partition).lineage();
         CompletableFuture<byte[]> state = holdings.release(partition);
         for (Copy copy : copies(partition)) {

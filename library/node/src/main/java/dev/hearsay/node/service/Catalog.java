@@ -143,7 +143,7 @@ public final class Catalog {
             String member, Set<String> ids, NavigableMap<EntryId, Entry> entries, Map<String, Listing> changed) {
         Provider before = providers.get(member);
         TreePMap<String, ServiceInstance> instances = before == null ? TreePMap.empty() : before.instances;
-        Host host = host(member, entries);
+        Host host = hostIfListed(member, entries);
         if (before == null && host == null) {
             return false;
         }
@@ -182,8 +182,11 @@ public final class Catalog {
         }
     }
 
-    /** Returns null if the member's facts do not count. */
-    private @Nullable Host host(String name, NavigableMap<EntryId, Entry> entries) {
+    /**
+     * Decides whether a member's services are listed. Returns null, so that they vanish, if the member has failed or
+     * left, or has come back and not yet confirmed them. A suspect's services stay.
+     */
+    private @Nullable Host hostIfListed(String name, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(name);
         if (known == null || !known.state().live()) {
             return null;

@@ -122,10 +122,14 @@ final class RunningCheck {
         }
         cancelNext = loop.schedule(this::run, check.interval().toNanos());
         boolean failure = result.status() == HealthStatus.CRITICAL;
+        // A check turns critical, or stops being so, only after enough results in a row. Its first result counts at
+        // once.
+        boolean contradicts = hasResult && failure != (latest.status() == HealthStatus.CRITICAL);
+        streak = contradicts ? streak + 1 : 0;
         int needed = failure
                 ? check.policy().failuresBeforeCritical()
                 : check.policy().successBeforePassing();
-        if (!hasResult || failure == (latest.status() == HealthStatus.CRITICAL) || ++streak >= needed) {
+        if (!contradicts || streak >= needed) {
             streak = 0;
             set(result.status(), result.output());
         }

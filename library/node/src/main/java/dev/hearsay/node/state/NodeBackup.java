@@ -33,7 +33,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     private static final long PAUSE_MILLIS = 10;
 
     /** How often a batch waits for a backlog that is half full. Then it goes ahead, or busy writers could stall an import for ever. */
-    private static final int MOST_PAUSES = 100;
+    private static final int MAX_PAUSES = 100;
 
     private static final Write.Restore NOTHING = new Write.Restore(List.of(), false);
 
@@ -141,7 +141,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     public CompletableFuture<Integer> write(Write.Restore batch) {
         return writeWhenAdmitted(batch)
                 .thenCompose(
-                        written -> drain(written.backlogBytes(), MOST_PAUSES).thenApply(drained -> written.entries()));
+                        written -> drain(written.backlogBytes(), MAX_PAUSES).thenApply(drained -> written.entries()));
     }
 
     /** Waits until half of the backlog is free, so that the application's own writes are admitted. */

@@ -10,16 +10,38 @@ import org.jspecify.annotations.Nullable;
  * sending it gets more time, because replacing it costs a second copy.
  */
 final class ParentChoice {
+    /** How long a parent may lack a message, besides two round trips. A guess: a few pauses between announcements. */
     private static final long MIN_SILENCE_NANOS = 50_000_000;
+
+    /** How long a parent may at first take to send a message. A guess: the largest one at about 4 Mbit/s. */
     private static final long MIN_TRANSFER_NANOS = 2_000_000_000;
+
+    /** How far that time grows on a slow link. A guess: the largest message at about 300 kbit/s. */
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
+
     private static final Comparator<Edge> BEST_FIRST =
             Comparator.comparingLong(Edge::shortfall).thenComparingLong(edge -> -edge.theirNext());
+
+    /**
+     * How this node stands with its parent.
+     *
+     * <pre>
+     * NONE     to GRAFTED   a member announces a message that this node lacks
+     * GRAFTED  to PUSHING   the parent answers the graft
+     * either   to GRAFTED   another member stays ahead for too long, or holds what the parent would skip
+     * either   to NONE      the parent says that it does not push, is lost, or must wait for an earlier session
+     * </pre>
+     */
+    private enum State {
+        NONE,
+        GRAFTED,
+        PUSHING
+    }
 
     private final TopicContext context;
     private final BroadcastTree tree;
     private @Nullable Edge parent;
-    private boolean answered;
+    private State state = State.NONE;
     private long graftedAt;
     private long silenceNanos = MIN_SILENCE_NANOS;
     private long transferNanos = MIN_TRANSFER_NANOS;
@@ -41,15 +63,15 @@ final class ParentChoice {
 
     /** The parent says that it pushes. */
     void onPushing() {
-        if (!answered) {
-            answered = true;
+        if (state == State.GRAFTED) {
+            state = State.PUSHING;
             silenceNanos = Math.min(MIN_TRANSFER_NANOS, MIN_SILENCE_NANOS + 2 * (context.now() - graftedAt));
         }
     }
 
     /** A member says that it does not push. That may have crossed our graft. */
     void onLazy(Edge edge) {
-        if (answered || edge.theirNext() == 0) {
+        if (state == State.PUSHING || edge.theirNext() == 0) {
             forget(edge);
         }
     }
@@ -57,6 +79,7 @@ final class ParentChoice {
     void forget(Edge edge) {
         if (is(edge)) {
             parent = null;
+            state = State.NONE;
         }
     }
 
@@ -73,24 +96,24 @@ final class ParentChoice {
     /** Called after anything that may change the choice. */
     void review() {
         long now = context.now();
-        if (target > 0 && tree.log().next() >= target) {
+        if (behind() && tree.log().next() >= target) {
             target = 0;
             allowTransfer(Math.max(3 * (now - behindSince), transferNanos - transferNanos / 8));
         }
         Edge other = bestOther();
-        if (other == null && !answered) {
+        if (other == null && state == State.GRAFTED) {
             other = parent; // The graft may need repeating.
         }
         if (other == null) {
             target = 0;
             return;
         }
-        if (target == 0) {
+        if (!behind()) {
             target = other.theirNext();
             behindSince = now;
         }
         // Otherwise the timer leaves time for a better offer, or for news of the earlier session.
-        if (parent == null && other.shortfall() == 0 && !tree.followsEarlierSession()) {
+        if (state == State.NONE && other.shortfall() == 0 && !tree.followsEarlierSession()) {
             graft(other);
         }
         if (!timerSet) {
@@ -105,9 +128,9 @@ final class ParentChoice {
             return;
         }
         Edge other = bestOther();
-        Edge candidate = other == null && !answered ? parent : other;
-        boolean sending = parent != null && (parent.ahead() || !answered) && parent.theirNext() > 0;
-        boolean overdue = target > 0 && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
+        Edge candidate = other == null && state == State.GRAFTED ? parent : other;
+        boolean sending = parent != null && (parent.ahead() || state == State.GRAFTED) && parent.theirNext() > 0;
+        boolean overdue = behind() && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
         if (candidate != null && overdue && !tree.awaitsEarlierSession()) {
             if (sending) {
                 // This node's own link may be the slow one.
@@ -116,6 +139,10 @@ final class ParentChoice {
             graft(candidate);
         }
         review();
+    }
+
+    private boolean behind() {
+        return target > 0;
     }
 
     private void allowTransfer(long nanos) {
@@ -137,7 +164,7 @@ final class ParentChoice {
             parent.prune();
         }
         parent = edge;
-        answered = false;
+        state = State.GRAFTED;
         graftedAt = context.now();
         behindSince = graftedAt;
         edge.graft(tree.subscribedAt());

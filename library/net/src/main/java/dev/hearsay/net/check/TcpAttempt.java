@@ -7,8 +7,8 @@ import io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
 
 /** Passes when the connection is accepted. */
-final class TcpExchange extends Exchange {
-    TcpExchange(CheckTarget.Tcp target, CompletableFuture<Result> result) {
+final class TcpAttempt extends Attempt {
+    TcpAttempt(CheckTarget.Tcp target, CompletableFuture<Result> result) {
         super(new Endpoint(target.host(), target.port()), result);
     }
 

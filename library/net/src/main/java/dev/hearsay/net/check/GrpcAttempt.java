@@ -25,13 +25,13 @@ import java.security.GeneralSecurityException;
 import java.util.concurrent.CompletableFuture;
 
 /** One call of {@code grpc.health.v1.Health/Check}, as gRPC's PROTOCOL-HTTP2.md describes it. */
-final class GrpcExchange extends Exchange {
+final class GrpcAttempt extends Attempt {
     /** A real response has seven. */
     private static final int MAX_RESPONSE_BYTES = 4096;
 
     private final CheckTarget.Grpc target;
 
-    GrpcExchange(CheckTarget.Grpc target, CompletableFuture<Result> result) {
+    GrpcAttempt(CheckTarget.Grpc target, CompletableFuture<Result> result) {
         super(new Endpoint(target.address(), target.port()), result);
         this.target = target;
     }

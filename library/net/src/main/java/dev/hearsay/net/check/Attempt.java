@@ -19,14 +19,14 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /** One request of a check, over a new connection. The first verdict counts. Used on the loop. */
-abstract class Exchange {
+abstract class Attempt {
     static final String USER_AGENT = "Hearsay Health Check";
 
     private final Endpoint endpoint;
     private final CompletableFuture<Result> result;
     private String awaited = "address for this name";
 
-    Exchange(Endpoint endpoint, CompletableFuture<Result> result) {
+    Attempt(Endpoint endpoint, CompletableFuture<Result> result) {
         this.endpoint = endpoint;
         this.result = result;
     }

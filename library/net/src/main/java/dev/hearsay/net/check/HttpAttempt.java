@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** One HTTP/1.1 request. The status code decides, even if the body then breaks off, as in Consul. */
-final class HttpExchange extends Exchange {
+final class HttpAttempt extends Attempt {
     private static final int TOO_MANY_REQUESTS = 429;
 
     private final CheckTarget.Http target;
@@ -33,7 +33,7 @@ final class HttpExchange extends Exchange {
     private CheckTarget.@Nullable Http next;
 
     /** {@code redirects} is how many have led to this target. */
-    HttpExchange(CheckTarget.Http target, int redirects, CompletableFuture<Result> result) {
+    HttpAttempt(CheckTarget.Http target, int redirects, CompletableFuture<Result> result) {
         super(Endpoint.of(target), result);
         this.redirects = redirects;
         this.target = target;
