@@ -104,7 +104,7 @@ public interface Cluster extends AutoCloseable {
      * @throws IllegalArgumentException if a seed is malformed; the message names it
      */
     default void seeds(Seeds seeds) {
-        throw new UnsupportedOperationException("this cluster has no seeds that it goes on asking: use join");
+        throw new UnsupportedOperationException("this cluster cannot search through seeds: use join");
     }
 
     /**
@@ -259,7 +259,7 @@ public interface Cluster extends AutoCloseable {
      * @throws IllegalArgumentException if the time is out of range
      */
     default CompletableFuture<Void> announceRestart(Duration within) {
-        throw new UnsupportedOperationException("this cluster cannot say that its node will be back: use leave");
+        throw new UnsupportedOperationException("this cluster cannot announce a restart: use leave");
     }
 
     /**

@@ -8,12 +8,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class AddressDoubt {
     /**
-     * The shortest silence that counts. A Serf agent gives a member up 5 s after its address has gone, at the earliest; then it takes a
-     * minute to accept another one.
+     * The shortest silence that counts. A Serf agent declares a member failed 5 s after its address has gone, at the
+     * earliest, and then takes a minute to accept a new address.
      */
     static final long LEAST_SILENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(1_900);
 
-    /** The longest pause of a node that is alone. Nobody uses its address, and whoever joins it ends the pause. */
+    /**
+     * The longest pause between the looks of a node that is alone. A guess: nobody uses its address, and a join ends
+     * the pause.
+     */
     static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final long silence;
@@ -29,7 +32,7 @@ final class AddressDoubt {
     }
 
     /**
-     * Whether to look now.
+     * Returns whether to look now.
      *
      * @param pingsSoFar how many pings and heartbeats have arrived
      * @param pressing whether others depend on the address, or the last look found none

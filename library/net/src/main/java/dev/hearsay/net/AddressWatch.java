@@ -18,18 +18,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a node's address true where nobody has named one: a machine may get its first one after the node has started, or
- * another one later (DHCP, a laptop that moves).
+ * Keeps a node's advertised address valid if the user has not set one. A machine may get its first address after the
+ * node has started, or a new one later (DHCP, a laptop that moves).
  *
- * <p>An address stays announced as long as this machine has it, whatever other interfaces come up. Only a node without
- * company takes the one from which it reaches its seed. Interfaces are looked at on the resolvers' threads, when there is an {@link AddressDoubt}.
+ * <p>The node keeps its address as long as the machine has it, whatever other interfaces come up. Only a node that is
+ * alone switches to the address from which it reaches its seed. The interfaces are read on the resolvers' threads, when
+ * {@link AddressDoubt} asks for it.
  *
- * <p>A node that listens on one address only cannot follow another. If this machine loses it, the log says so.
+ * <p>A node that is bound to one address cannot follow. It logs a warning if the machine loses that address.
  */
 final class AddressWatch {
     private static final Logger log = LoggerFactory.getLogger(AddressWatch.class);
 
-    /** Between two questions to the {@link AddressDoubt}: a little less than a period, so that each probe's wake-up asks one. */
+    /**
+     * The pause between checks. It is a little less than a protocol period, so that each check shares a probe's
+     * wake-up.
+     */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(950);
 
     private final NodeSettings settings;
@@ -43,7 +47,7 @@ final class AddressWatch {
 
     private volatile boolean looking;
 
-    /** Whether the last look has not found the address. */
+    /** Whether the address was missing at the last look. */
     private volatile boolean lost;
 
     /** Makes a watch that does nothing yet. */
@@ -55,14 +59,14 @@ final class AddressWatch {
         this.doubt = new AddressDoubt(settings.config.protocolPeriodNanos(), System.nanoTime());
     }
 
-    /** Watches until the node stops, unless there is nothing that could change. */
+    /** Watches until the node stops. Does nothing if the address cannot change. */
     void begin() {
         if (!fixed() || listensOnOne()) {
             driver.execute(this::askLater);
         }
     }
 
-    /** The node is about to join through these: first it gets an address that they can reach. */
+    /** Chooses an address that these seeds can reach, before the node joins them. Completes with the seeds. */
     CompletableFuture<List<Address>> towards(List<Address> seeds) {
         InetAddress first = seeds.stream()
                 .map(each -> Endpoints.toSocket(each).getAddress())
@@ -161,7 +165,7 @@ final class AddressWatch {
         }
     }
 
-    /** Has the node announce the best address that there is, if there is one. */
+    /** Advertises the best available address, if there is one. */
     private void choose(InetAddress announced) {
         InetAddress found = OwnAddress.find(settings, bound, seed);
         if (found == null || found.equals(announced)) {

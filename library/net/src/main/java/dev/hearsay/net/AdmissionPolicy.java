@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a node's rules, and then its application, who may become a member, and tells the log whom they refuse. The
- * application is asked in the middle of a turn: if it throws, it has refused.
+ * Decides who may become a member: first by the node's rules, then by the application's {@code Admission}. It logs
+ * refusals. The application is called in the middle of a turn, so its exception counts as a refusal.
  */
 final class AdmissionPolicy implements Admission {
     private static final Logger log = LoggerFactory.getLogger(AdmissionPolicy.class);
@@ -71,7 +71,7 @@ final class AdmissionPolicy implements Admission {
         return rules.reaches(address);
     }
 
-    /** The application. */
+    /** Asks the application. */
     private final class Vetoes implements Admission {
         private final dev.hearsay.api.Admission application;
 

@@ -5,7 +5,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The one wake-up that a node has scheduled on its loop. How late it comes is the loop's lag. Belongs to the loop. */
+/** The one wake-up that a node has scheduled on its loop. Its lateness measures the loop's lag. Belongs to the loop. */
 final class Alarm {
     private final EventLoop loop;
     private final Runnable ring;
@@ -32,7 +32,7 @@ final class Alarm {
         }
     }
 
-    /** By how many nanoseconds the time last set has passed; 0 if it has not. */
+    /** Returns how many nanoseconds the alarm is overdue, or 0. */
     long overdue(long now) {
         return started ? Math.max(0, now - due) : 0;
     }

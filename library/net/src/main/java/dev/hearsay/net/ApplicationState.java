@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the application for its state. It does so on the node's loop, in the middle of a turn: whatever goes wrong there
- * costs this exchange its state, and the node nothing.
+ * Asks an application on bare memberlist for its state. That happens in the middle of a turn, so a failure only leaves
+ * this push/pull without state, and does not stop the node.
  */
 final class ApplicationState implements Delegate {
     private static final Logger log = LoggerFactory.getLogger(ApplicationState.class);
@@ -25,7 +25,7 @@ final class ApplicationState implements Delegate {
         this.application = application;
     }
 
-    /** The layer above a node: the application, if it is given as one, else Serf. */
+    /** Returns the layer above memberlist: the application's delegate if there is one, otherwise Serf. */
     static Delegate above(NodeSettings settings) {
         dev.hearsay.api.Delegate application = settings.delegate;
         return application == null
@@ -52,7 +52,7 @@ final class ApplicationState implements Delegate {
         return Bytes.EMPTY;
     }
 
-    /** Once a minute at most: every exchange asks again. */
+    /** Warns at most once a minute, because every push/pull asks again. */
     private void warn(String reason, @Nullable Throwable failure) {
         if (lines.pass(System.nanoTime())) {
             log.warn(

@@ -14,14 +14,14 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /**
- * What a node's packets and streams share.
+ * What a node's packet and stream channels share.
  *
- * @param driver gets what they hear
+ * @param driver gets the messages that arrive
  * @param resources the sockets, the loop, and the settings
- * @param streams makes bytes of what goes over streams
- * @param traffic where they count
- * @param mismatch explains what cannot be understood
- * @param drops counts it
+ * @param streams encodes and decodes streams
+ * @param traffic counts packets, streams and bytes
+ * @param mismatch explains input that cannot be decoded
+ * @param drops counts that input
  */
 record ChannelContext(
         NodeDriver driver,

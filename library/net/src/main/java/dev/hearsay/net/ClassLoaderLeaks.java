@@ -10,8 +10,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * An application server unloads an application by forgetting its class loader. This keeps the JVM from holding on to it where Netty and
- * the JDK would have it do so.
+ * Lets an application server unload an application. Netty and the JDK would otherwise keep references to its class
+ * loader.
  */
 final class ClassLoaderLeaks {
     /** Netty's own setting. */
@@ -21,7 +21,10 @@ final class ClassLoaderLeaks {
 
     private ClassLoaderLeaks() {}
 
-    /** Whether Netty may ever be unloaded: not if the JVM's own class loaders have it, as in most programs. */
+    /**
+     * Returns whether Netty can be unloaded at all. It cannot if the JVM's own class loaders have loaded it, as in most
+     * programs.
+     */
     private static boolean possible() {
         ClassLoader loader = ByteBufAllocator.class.getClassLoader();
         ClassLoader lasting = ClassLoader.getSystemClassLoader();
@@ -32,8 +35,8 @@ final class ClassLoaderLeaks {
     }
 
     /**
-     * Makes the first thing of Netty's. Its allocators would hang a listener on the JVM's flight recorder and could not take it back. Whoever
-     * wants their events all the same sets {@value #FLIGHT_RECORDER} to true.
+     * Runs the first use of Netty, without its flight recorder events: its allocators would register a listener that
+     * cannot be removed. Set {@value #FLIGHT_RECORDER} to true to keep the events.
      */
     static synchronized <T> T prepare(Supplier<T> first) {
         boolean unheard = possible() && System.getProperty(FLIGHT_RECORDER) == null;
@@ -49,7 +52,10 @@ final class ClassLoaderLeaks {
         }
     }
 
-    /** After the last use of records: JDK 17 remembers of which types those were that it compared and hashed last. They are String now. */
+    /**
+     * Clears a cache of JDK 17, which remembers the types that records last compared and hashed. Call it after the last
+     * use of records.
+     */
     static void finish() {
         if (possible()) {
             try {

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** How long garbage collection has stopped this process, as far as the JVM tells: to the millisecond. Thread-safe. */
+/** Reads how long garbage collection has stopped this process. The JVM reports it in milliseconds. Thread-safe. */
 final class GcTime {
     /** Collectors that work beside the program report whole cycles under this name, and their pauses under another. */
     private static final String CONCURRENT = "Cycles";
@@ -14,10 +14,10 @@ final class GcTime {
             .filter(collector -> !collector.getName().contains(CONCURRENT))
             .toList();
 
-    /** So many collections have taken so long. */
+    /** A number of collections, and their total time. */
     record Total(long count, long nanos) {}
 
-    /** Since the JVM started. */
+    /** Returns the total since the JVM started. */
     Total total() {
         long count = 0;
         long millis = 0;

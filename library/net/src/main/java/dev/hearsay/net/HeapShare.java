@@ -4,7 +4,10 @@ import dev.hearsay.core.state.StateConfig;
 
 /** Fits the default limits of shared state to the heap, so that a writer gets a refusal and not an {@code OutOfMemoryError}. */
 final class HeapShare {
-    /** The part of the heap that entries may take by their estimate. The rest is for the store's buffers and the application. */
+    /**
+     * Entries may take one of this many parts of the heap, by their estimated size. The rest is for the store's buffers
+     * and the application.
+     */
     private static final int PARTS = 3;
 
     /** The smallest entry takes about half of this, with its expiry, its place in the indexes and its copy while the store is read. */

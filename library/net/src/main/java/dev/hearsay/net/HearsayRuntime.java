@@ -20,27 +20,30 @@ import org.jspecify.annotations.Nullable;
  * The threads that nodes run on. Any number of nodes share a runtime: each belongs to one of its event loops, and they
  * share the threads for callbacks and name lookups.
  *
- * <p>Unless told otherwise, all nodes of a JVM share one runtime that appears with the first node and goes with the last.
- * All threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
- * threads for name lookups, and two kinds for the code of applications, {@link CallbackThreads}: for listeners, and for what futures lead to.
- * All but the loops end when idle.
+ * <p>By default, all nodes of a JVM share one runtime, which starts with the first node and ends with the last. All
+ * threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
+ * threads for name lookups, one pool for listeners, and one for functions chained to futures. All but the loops end
+ * when idle.
  *
  * <p>Thread-safe.
  */
 public final class HearsayRuntime implements AutoCloseable {
+
+    /** The sizes of the pools are guesses for a library that shares its process with an application. */
     static final int LOOPS = 2;
+
     static final int RESOLVER_THREADS = 2;
     private static final int IDLE_SECONDS = 10;
     private static final int SHUTDOWN_SECONDS = 2;
 
-    /** How long a node that is closed waits for threads in which an application, or a name lookup, still does something. */
+    /** How long a closing node waits for threads that still run the application's code or a name lookup. A guess. */
     static final long END_MILLIS = 2_000;
 
     /** The same for all runtimes, as it depends on the class path alone. */
     static final Transport TRANSPORT = ClassLoaderLeaks.prepare(Transport::best);
 
     private static final Object LOCK = new Object();
-    /** The one static: it exists so that a thousand embedded nodes do not need a thousand thread pools. */
+    /** The only singleton: a thousand embedded nodes must not need a thousand thread pools. */
     private static @Nullable HearsayRuntime shared;
 
     private final TrackedThreads threads = new TrackedThreads();
@@ -55,7 +58,7 @@ public final class HearsayRuntime implements AutoCloseable {
     private final CallbackThreads callbacks;
     private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
-    /** Who still needs the threads: each running node, and the creator until it calls {@link #close()}. */
+    /** The users of the threads: each running node, and the creator until it calls {@link #close()}. */
     private int users = 1;
 
     private boolean closed;
@@ -92,7 +95,7 @@ public final class HearsayRuntime implements AutoCloseable {
         release();
     }
 
-    /** The JVM's shared runtime, held for one node; give it back with {@link #release()}. */
+    /** Holds the JVM's shared runtime for one node, until {@link #release()}. */
     static HearsayRuntime acquireShared() {
         synchronized (LOCK) {
             HearsayRuntime runtime = shared;
@@ -118,9 +121,9 @@ public final class HearsayRuntime implements AutoCloseable {
     }
 
     /**
-     * One user less; the last one ends the threads.
+     * Removes one user. The last one ends the threads.
      *
-     * @return whether there is something to wait for, with {@link #awaitEnd}
+     * @return whether the caller should {@link #awaitEnd}
      */
     @SuppressWarnings("FutureReturnValueIgnored") // Whoever waits, waits for the threads.
     boolean release() {
@@ -142,18 +145,18 @@ public final class HearsayRuntime implements AutoCloseable {
     /** After the last {@link #release}: returns when the threads have ended, or after {@value #END_MILLIS} ms. */
     void awaitEnd() throws InterruptedException {
         threads.join(END_MILLIS);
-        // Netty has a thread of its own tell that a loop has ended. It goes by itself after an idle second, or when it
-        // is woken.
+        // Netty reports a loop's end on a thread of its own. That thread exits after an idle second, or when it is
+        // woken.
         GlobalEventExecutor.INSTANCE.execute(() -> Thread.currentThread().interrupt());
         GlobalEventExecutor.INSTANCE.awaitInactivity(END_MILLIS, TimeUnit.MILLISECONDS);
         ClassLoaderLeaks.finish();
     }
 
     /**
-     * An event loop, and what its nodes share besides.
+     * An event loop, and what its nodes share.
      *
-     * @param callbacks where listeners are called, unless the application brought an executor of its own
-     * @param following where functions run that hang on futures, likewise; no listener holds them up
+     * @param callbacks runs listeners, unless the application has an executor of its own
+     * @param following runs functions chained to futures, likewise. Listeners cannot hold them up
      */
     record Lane(
             EventLoop loop,
@@ -167,22 +170,22 @@ public final class HearsayRuntime implements AutoCloseable {
         return new Lane(loop, new PushPullQueue(), gc, new PauseLog(), callbacks.from(loop), following.from(loop));
     }
 
-    /** The lane for one more node, in turns. */
+    /** Returns the lane for the next node, round robin. */
     Lane nextLane() {
         return lanes.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
     }
 
-    /** When one more node is to probe. */
+    /** Returns the probe phase for the next node. */
     ProbePhase nextPhase(long periodNanos) {
         return ProbePhase.of(phasesTaken.getAndIncrement(), firstPhase, periodNanos);
     }
 
-    /** Where names are looked up: a lookup may block for seconds. */
+    /** Returns the threads for name lookups, which may block for seconds. */
     Executor resolvers() {
         return resolvers;
     }
 
-    /** What waits in these queues is bounded elsewhere: one task for each listener, future and name looked up. */
+    /** Makes a pool. Its queue is bounded indirectly: one task for each listener, future and name lookup. */
     private static ThreadPoolExecutor pool(int threads, ThreadFactory factory) {
         ThreadPoolExecutor pool = new ThreadPoolExecutor(
                 threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);

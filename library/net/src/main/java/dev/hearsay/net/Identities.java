@@ -8,15 +8,15 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
 
-/** Who a node is, from its settings and the sockets it has. */
+/** Builds a node's identity from its settings and sockets. */
 final class Identities {
-    /** Incarnations count seconds from here, so that a node that restarts outbids what it was before. */
+    /** Incarnations count seconds from this time, so that a restarted node has a higher one than its predecessor. */
     private static final long INCARNATION_EPOCH =
             Instant.parse("2020-01-01T00:00:00Z").getEpochSecond();
 
     private Identities() {}
 
-    /** The identity; throws what {@link NetCluster#start} does. */
+    /** Returns the identity. Throws as {@link NetCluster#start} does. */
     static Identity of(NodeSettings settings, Sockets sockets) {
         long incarnation = settings.incarnation != 0
                 ? settings.incarnation

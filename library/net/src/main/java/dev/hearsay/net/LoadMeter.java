@@ -14,15 +14,17 @@ import org.jspecify.annotations.Nullable;
  * until its next timer, and learns of collections in between from the JVM.
  */
 final class LoadMeter {
+
+    /** How often the node hears of its load while nothing is late. A guess. */
     private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** What is later than this may matter to the next decision. */
+    /** A lag from this size on may affect the next decision, so the node hears of it at once. A guess. */
     static final long AT_ONCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** The longest sleep of a node that watches for pauses. */
     static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** A machine that has paused tends to pause again: the node keeps watching for so long. */
+    /** How long the node keeps watching after a pause. A guess: a machine that has paused tends to pause again. */
     static final long WARY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Supplier<GcTime.Total> gc;
@@ -39,7 +41,7 @@ final class LoadMeter {
     }
 
     /**
-     * The measure to report before the next input; null if there is nothing to say yet.
+     * Returns the load to report before the next input, or null if no report is due.
      *
      * @param lag how overdue the alarm is, or for how long packets could not leave; 0 for neither
      * @param unsentBytes what the kernel has not taken
@@ -63,7 +65,7 @@ final class LoadMeter {
         return load;
     }
 
-    /** How long the node may sleep, if it has those timers. */
+    /** Returns how long the node may sleep with these timers. */
     long sleepNanos(TimerQueue timers, long now) {
         long sleep = timers.sleepNanos(now);
         // On a grid, so that the alarm need not move with each packet and all nodes of a loop wake up together.

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node over real sockets: binds them, remembers what it knew, looks names up. */
+/** A node over real sockets. It adds the snapshot file, name lookups and health checks to {@link NodeCluster}. */
 public class NetCluster extends NodeCluster<NodeDriver> {
-    /** {@link #close()} waits at most so many seconds for ports and files, besides the time for saying goodbye. */
+    /** How many seconds {@link #close()} waits for ports and files, besides the time for leaving. */
     public static final int CLOSE_SECONDS = 10;
 
     private static final Logger log = LoggerFactory.getLogger(NetCluster.class);
@@ -113,7 +113,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         }
     }
 
-    /** Has the node begin. Where it keeps shared state, that can be read when this returns. */
+    /** Starts the node on its loop. With a state store, this waits until the stored state can be read. */
     private static void begin(NetCluster cluster, EventLoop loop, boolean keeps) {
         Promise<Void> begun = loop.newPromise();
         loop.execute(() -> {
@@ -128,7 +128,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         }
     }
 
-    /** On the loop: the node begins, and looks for those it remembers. */
+    /** On the loop: starts the node, and rejoins the members of its snapshot. */
     final void begin() {
         driver.start((node, now, out) -> {
             snapshot.restore(node);
@@ -149,7 +149,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         return name();
     }
 
-    /** Whether the node has stopped, or knows somebody besides itself. */
+    /** Returns whether the node knows another live member, or has stopped. */
     final boolean hasCompany() {
         return driver.stopped() || driver.snapshot().live() > 1;
     }
@@ -202,8 +202,8 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     }
 
     /**
-     * Returns when ports and files are free, so that another node can start on them; after {@value #CLOSE_SECONDS} s at the latest, besides
-     * the time for saying goodbye. On a thread that nodes run on it waits for nothing, because that might be itself.
+     * Waits until ports and files are free, so that another node can use them: at most {@value #CLOSE_SECONDS} s,
+     * besides the time for leaving. On a thread that runs nodes it returns at once, because waiting could deadlock.
      */
     @Override
     public final void close() {

@@ -16,7 +16,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** A node over real sockets in a cluster of programs on bare memberlist: what it can do besides {@link NetCluster}. */
+/**
+ * A node over real sockets in a pool of programs on bare memberlist. It adds user messages and metadata to
+ * {@link NetCluster}.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // The second future of a whenComplete is of no use to anybody.
 public final class NetMemberlist extends NetCluster implements MemberlistCluster {
     private static final int EVENT_BYTES = 64;
@@ -132,7 +135,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
         }
     }
 
-    /** An event of no content weighs something, too. */
+    /** Returns an event's weight in the queue, which is above zero even without content. */
     private static long weight(Event event) {
         long content = event instanceof Event.UserMessage message
                 ? message.content().length()
@@ -140,7 +143,7 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
         return EVENT_BYTES + content;
     }
 
-    /** Has the node send something that must fit into a packet. How long that may be is known on the loop. */
+    /** Sends content that must fit into a packet. Only the loop knows the limit. */
     private CompletableFuture<Void> inPacket(Bytes content, NodeLoop.Input send) {
         CompletableFuture<Void> result = promise();
         command(() -> driver.turn((node, now, out) -> {

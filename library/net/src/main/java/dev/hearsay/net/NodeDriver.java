@@ -44,21 +44,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs one node on one event loop: hands it its inputs, and is the outbox through which it acts.
+ * Runs one node on one event loop. It gives the node its inputs, and is the outbox through which the node acts.
  *
- * <p>A turn is what happens between two waits of the loop for this node: the timers that are due, a command or stream message, or a batch
- * of packets. Each input gets one reading of the clock. At the end of a turn the packets are flushed, the snapshot is
- * published, and then the events are handed on: whoever hears of an event finds it in the snapshot. While members keep
- * changing, the last two steps wait for a moment ({@link #PACE_NANOS}), and are done once for many turns.
+ * <p>A turn is one batch of inputs: the timers that are due, a command, a stream message, or several packets. Each
+ * input gets one reading of the clock. At the end of a turn the driver flushes the packets, publishes the members, and
+ * then delivers the events, so a listener finds in the member list what it has just heard. While members keep changing,
+ * the last two steps are delayed ({@link #PACE_NANOS}) and done once for many turns.
  *
- * <p>If the node throws, it is broken: it alone is stopped. Everything here belongs to the loop, except {@link #snapshot}
- * and {@link #execute}.
+ * <p>If the node throws, only this node is stopped. Everything here belongs to the loop, except {@link #snapshot} and
+ * {@link #execute}.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A stopped node ignores what is still scheduled.
 final class NodeDriver implements NodeLoop, Outbox {
     /**
-     * Between two snapshots pass this many nanoseconds per member, because a snapshot costs time per member: with ten
-     * members two milliseconds, with a thousand a fifth of a second, and only while members keep changing.
+     * The pause between two publications while members keep changing, per member, because that is how their cost grows:
+     * 2 ms with ten members, 0.2 s with a thousand.
      */
     private static final long PACE_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
@@ -86,7 +86,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final TimerQueue timers;
     private final Alarm alarm;
 
-    /** Asked for each packet and each stream: a change holds from the next one on. */
+    /** Read for each packet and stream, so a change applies from the next one on. */
     private volatile WireConfig wire;
 
     private volatile PublishedView snapshot;
@@ -98,9 +98,9 @@ final class NodeDriver implements NodeLoop, Outbox {
     private boolean stopped;
 
     /**
-     * Makes the driver of a node on sockets already bound; {@link #start} begins.
+     * Makes the driver of a node whose sockets are bound. {@link #start} starts it.
      *
-     * @param host hears what the node says
+     * @param host gets the node's events
      */
     NodeDriver(NodeResources resources, NodeHost host) {
         NodeSettings settings = resources.settings();
@@ -134,7 +134,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.snapshot = new PublishedView(self, 0, List.of(self), 1, Figures.of(node, drops, traffic));
     }
 
-    /** Lets the sockets read and the node begin. That it joined itself is told to nobody: it is no news. */
+    /** Starts the sockets and the node. Listeners do not hear the node's own join. */
     void start(Input begin) {
         packets.start(loop).addListener(this::registered);
         server.start(loop).addListener(this::registered);
@@ -242,7 +242,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         }
     }
 
-    /** Flushes what the node sent; publishes what changed and hands on what it said, now or soon. */
+    /** Flushes the node's packets. Publishes its changes and delivers its events, at once or soon. */
     void endTurn() {
         if (stopped) {
             return;
@@ -294,14 +294,14 @@ final class NodeDriver implements NodeLoop, Outbox {
         return join;
     }
 
-    /** Also fails the stream it opened. */
+    /** Abandons a join, and fails the stream that it has opened. */
     @Override
     public void abandonJoin(long join) {
         joins.abandon(join);
         client.cancel(join);
     }
 
-    /** The reply on a stream that the node opened, for that join or {@link #NO_JOIN}. */
+    /** Takes the reply on a stream that the node opened, for a join or {@link #NO_JOIN}. */
     void onStreamReply(long stream, long join, StreamMessage reply) {
         turn((node, now, out) -> {
             joins.inspect(join, node.self(), reply);
@@ -317,12 +317,12 @@ final class NodeDriver implements NodeLoop, Outbox {
         return host.onLink(connection);
     }
 
-    /** A held stream, whoever opened it, has ended, and not by this node. */
+    /** Tells the node that the peer or the network has ended a held stream. */
     void onStreamBroken(long stream) {
         turn((node, now, out) -> node.onStreamBroken(stream, now, out));
     }
 
-    /** Nothing the node hears or says counts any more, and its sockets close. */
+    /** Closes the sockets, and ignores the node's inputs and outputs from here on. */
     @Override
     public void stop(@Nullable Throwable cause) {
         if (stopped) {
@@ -339,7 +339,10 @@ final class NodeDriver implements NodeLoop, Outbox {
         closing.finish(done);
     }
 
-    /** The kernel has a port back only when the selector, too, has let go of a closed socket: at its next look. */
+    /**
+     * Reports the stop once the ports are free. That takes the selector's next round, in which it releases the closed
+     * sockets.
+     */
     private void tellStopped(@Nullable Throwable cause) {
         if (sockets.registered()) {
             loop.schedule(() -> tellStopped(cause), 1, TimeUnit.MILLISECONDS);

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node takes from the machine: ports, files, threads. It has all of them or does not start, and then none is left.
+ * A node's ports, files and threads. A node gets all of them, or fails to start and holds none.
  *
  * @param lane the event loop that the node runs on
  * @param snapshot the file in which it remembers members, if any
@@ -24,9 +24,10 @@ record NodeResources(
         HearsayRuntime runtime,
         HearsayRuntime.Lane lane) {
     /**
-     * Takes what those settings ask for.
+     * Acquires what the settings ask for.
      *
-     * @throws HearsayException if an address cannot be resolved or bound, or a file is in use or may not be read or written
+     * @throws HearsayException if an address cannot be resolved or bound, or a file is in use or may not be read or
+     *     written
      */
     static NodeResources take(NodeSettings settings) {
         Sockets sockets = Sockets.bind(Identities.resolve("bind", settings.bindHost), settings.bindPort);
@@ -64,7 +65,7 @@ record NodeResources(
         stored.join();
     }
 
-    /** Gives everything back, for a node that could not be made; returns when ports and files are free and threads have ended. */
+    /** Releases everything after a failed start. Returns when ports and files are free and threads have ended. */
     void abandon() {
         close(sockets, snapshot, store);
         try {
@@ -74,7 +75,7 @@ record NodeResources(
         }
     }
 
-    /** Gives the threads back, when ports and files are free; completes when those have ended that no other node needs. */
+    /** Releases the threads, once ports and files are free. Completes when those that no other node needs have ended. */
     CompletableFuture<Void> release() {
         boolean last = runtime.release();
         CompletableFuture<Void> ended = new CompletableFuture<>();

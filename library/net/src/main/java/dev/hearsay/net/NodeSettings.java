@@ -16,8 +16,8 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node is started with. {@link dev.hearsay.Hearsay.Builder} fills it, and says what each means; a node gets a {@link #copy}
- * that nobody changes.
+ * A node's settings. {@link dev.hearsay.Hearsay.Builder} fills and documents them. A node gets a {@link #copy}, which
+ * nobody changes.
  */
 public final class NodeSettings implements Cloneable {
     public String name = "";
@@ -37,13 +37,13 @@ public final class NodeSettings implements Cloneable {
 
     public Config config = Config.lan();
     public WireConfig wire = WireConfig.PLAIN;
-    /** Of no meaning without Serf, as {@link #state}. */
+    /** Ignored without Serf, like {@link #state}. */
     public SerfConfig serf = SerfConfig.DEFAULTS;
 
     public StateConfig state = StateConfig.DEFAULTS;
     /** The file in which shared state is kept; null: nowhere. */
     public @Nullable Path stateStore;
-    /** Whether a write of it waits until the disk has it. */
+    /** Whether a write to the store waits for the disk. */
     public boolean stateSync;
 
     public AdmissionRules rules = AdmissionRules.NONE;
@@ -66,7 +66,7 @@ public final class NodeSettings implements Cloneable {
     /** The application, in a cluster on bare memberlist; null if Serf is above. */
     public @Nullable Delegate delegate;
 
-    /** The same, to be changed by itself. */
+    /** Returns an independent copy. */
     public NodeSettings copy() {
         try {
             return (NodeSettings) clone();

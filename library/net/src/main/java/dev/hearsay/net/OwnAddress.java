@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node tells others to reach it at if nobody has named an address. */
+/** Chooses the address that a node advertises if the user has not set one. */
 final class OwnAddress {
     private static final Logger log = LoggerFactory.getLogger(OwnAddress.class);
 
     private OwnAddress() {}
 
-    /** The address for a node that begins: the bound one, or for a wildcard the best of this machine, else loopback. */
+    /** Returns the address for a starting node: the bound one, or for a wildcard the machine's best, or else loopback. */
     static InetAddress of(NodeSettings settings, InetAddress bound) {
         if (!bound.isAnyLocalAddress()) {
             return bound;
@@ -33,8 +33,8 @@ final class OwnAddress {
     }
 
     /**
-     * The best address of this machine, in an allowed network if it has one there; null if it has nothing but loopback. Where
-     * there were others, the log says so.
+     * Returns the machine's best address, preferably in an allowed network, or null if it has only loopback. Logs the
+     * choice if there were others.
      *
      * @param wildcard what the node is bound to: its family goes first
      * @param seed where the node joins; null if that is not known

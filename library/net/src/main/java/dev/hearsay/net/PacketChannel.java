@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The node's packets, both ways. What cannot be understood is counted and dropped; what cannot be sent is counted and
- * lost, as on any network.
- */
+/** Sends and receives a node's packets. One that cannot be decoded or sent is counted and dropped. */
 final class PacketChannel implements PacketSocket.Listener {
-    /** Bytes that wait here while the kernel takes no more; further packets are dropped: old news is worth little. */
+    /**
+     * How many bytes may wait while the kernel takes no more. Further packets are dropped, because old news is worth
+     * little.
+     */
     static final int MAX_UNSENT_BYTES = 1 << 20;
 
     private static final Logger log = LoggerFactory.getLogger(PacketChannel.class);
@@ -78,7 +78,7 @@ final class PacketChannel implements PacketSocket.Listener {
         unflushed = true;
     }
 
-    /** A message that goes to many members in a row is encoded and encrypted once. */
+    /** Encodes a message, only once if it goes to many members in a row. */
     @SuppressWarnings("ReferenceEquality") // Comparing contents would cost as much as encoding.
     private byte[] encode(Message message, boolean checksum) {
         if (message != lastMessage || checksum != lastChecksum) {
@@ -89,12 +89,12 @@ final class PacketChannel implements PacketSocket.Listener {
         return lastBytes;
     }
 
-    /** What waits here because the kernel takes no more. */
+    /** Returns how many bytes wait because the kernel takes no more. */
     long unsentBytes() {
         return socket.unsentBytes();
     }
 
-    /** How long packets have waited because the kernel takes no more: nanoseconds; 0 if none waits. */
+    /** Returns how many nanoseconds packets have waited for the kernel, or 0 if none waits. */
     long stuckFor(long now) {
         return stuck && !unflushed && unsentBytes() > 0 ? now - stuckSince : 0;
     }

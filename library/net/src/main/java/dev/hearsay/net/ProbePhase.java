@@ -10,19 +10,19 @@ package dev.hearsay.net;
  * @param period the protocol period, in nanoseconds
  */
 record ProbePhase(long origin, long period) {
-    /** So many nodes share a phase. More would queue behind each other, and take that for the round trip. */
+    /** How many nodes share a phase. More would queue behind each other, and mistake the wait for the round trip. */
     static final int NODES = 10;
 
     /** Fractional multiples of the golden ratio are spread evenly, however many there are. */
     private static final double GOLDEN_RATIO = 0.618_033_988_749_895;
 
-    /** The phase of the node that was started after so many others; the first has {@code origin}. */
+    /** Returns the phase of a node, given how many were started before it. The first has {@code origin}. */
     static ProbePhase of(int started, long origin, long period) {
         int group = Integer.divideUnsigned(started, NODES);
         return new ProbePhase(origin + (long) (group * GOLDEN_RATIO % 1 * period), period);
     }
 
-    /** The delay that ends in phase, at most half a period sooner or later. One below a period, the first of a node, stays. */
+    /** Adjusts a delay by at most half a period, so that it ends in phase. A node's first delay, below a period, stays. */
     long align(long delay, long now) {
         return delay < period ? delay : delay + period / 2 - Math.floorMod(now + delay - origin + period / 2, period);
     }

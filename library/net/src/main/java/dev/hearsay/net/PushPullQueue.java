@@ -4,36 +4,35 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Lets few push/pulls of one event loop be under way at a time, first come first served.
+ * Limits the concurrent push/pulls of one event loop. The others wait in order.
  *
- * <p>A push/pull among a thousand members takes a millisecond or two of the loop and half a megabyte while it lasts. A
- * thousand nodes in a process that begin theirs in the same second would all be slow, all at once, and pings would wait
- * behind them until members look dead. One behind the other, each is done soon after its turn comes. A stream that waits
- * too long for its turn runs into the stream timeout, like any other.
+ * <p>A push/pull among a thousand members takes a millisecond or two of the loop, and half a megabyte while it lasts.
+ * If a thousand nodes in one process began theirs in the same second, pings would wait behind them until members look
+ * dead. A stream that waits too long here runs into the stream timeout.
  *
- * <p>Used on its loop only.
+ * <p>Belongs to its loop.
  */
 final class PushPullQueue {
-    /** How many push/pulls that nodes of this loop began are under way at once. */
+    /** How many push/pulls the nodes of one loop may have begun at once. A guess. */
     static final int AT_ONCE = 16;
 
     private final Queue<PushPull> waiting = new ArrayDeque<>();
     private int underWay;
 
-    /** What waits for its turn. */
+    /** A push/pull that waits for its turn. */
     @FunctionalInterface
     interface PushPull {
-        /** The turn has come. False if it is not wanted any more; otherwise {@link PushPullQueue#done} follows later. */
+        /** Begins it, and {@link PushPullQueue#done} follows later. Returns false instead if it is no longer wanted. */
         boolean begin();
     }
 
-    /** Has it begin now, or when its turn comes. */
+    /** Begins a push/pull at once, or when its turn comes. */
     void add(PushPull next) {
         waiting.add(next);
         beginNext();
     }
 
-    /** One that has begun is done. */
+    /** Makes room, because a push/pull has ended. */
     void done() {
         underWay--;
         beginNext();

@@ -15,10 +15,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
- * Turns a seed into addresses. An IP literal is its own answer; a DNS name stands for all its A and AAAA records, and {@code
- * _service._proto.name} for the services of its SRV records.
+ * Turns a seed into addresses. An IP literal stands for itself, a DNS name for all its A and AAAA records, and
+ * {@code _service._proto.name} for the targets of its SRV records.
  *
- * <p>DNS is asked first, past the JVM's cache. The JVM's resolver is asked for what DNS does not know but the system may.
+ * <p>DNS is asked first, bypassing the JVM's cache. The JVM's resolver gets the names that DNS does not know.
  */
 final class SeedResolver {
     /** Most addresses tried of one DNS name; the rest are ignored: one answer is enough to join. */
@@ -28,9 +28,9 @@ final class SeedResolver {
     private final Supplier<DnsLookup> dns;
 
     /**
-     * Looks names up.
+     * Makes a resolver.
      *
-     * @param threads where blocking harms nobody
+     * @param threads where a look-up may block
      * @param dns begins a look-up
      */
     SeedResolver(Executor threads, Supplier<DnsLookup> dns) {
@@ -39,8 +39,7 @@ final class SeedResolver {
     }
 
     /**
-     * The addresses of the seed, at least one. A lookup takes as long as the system's resolver takes; a caller that cannot
-     * wait stops waiting.
+     * Finds a seed's addresses, at least one. There is no timeout beyond the system resolver's.
      *
      * @return completes on any thread; exceptionally with {@link Seed.Unresolved} if there are none
      */
@@ -62,7 +61,7 @@ final class SeedResolver {
         return lookup.addresses(seed.host()).thenApply(found -> addresses(found, seed.port()));
     }
 
-    /** Whether SRV records are meant (RFC 2782): no host's name has an underscore in front. */
+    /** Returns whether the name is that of SRV records (RFC 2782). No host name begins with an underscore. */
     private static boolean isService(String name) {
         return name.matches("_[^.]+\\._[^.]+\\..+");
     }

@@ -20,11 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node's memory beyond its process: takes over what its snapshot file says, joins those that it names, and keeps the file.
- * Without a file it does nothing. On the loop, unless said otherwise.
+ * Connects a node with its snapshot file: restores the clocks, rejoins the members in it, and records changes. Without
+ * a file it does nothing. On the loop, unless said otherwise.
  */
 final class SnapshotKeeper {
-    /** So many are tried at once, until one of them answers; Serf tries one after the other. */
+    /** How many members are tried at once, until one answers. Serf tries one at a time. */
     static final int TRIED_AT_ONCE = 3;
 
     private static final Logger log = LoggerFactory.getLogger(SnapshotKeeper.class);
@@ -39,7 +39,7 @@ final class SnapshotKeeper {
         this.remembered = file == null ? SnapshotContent.NOTHING : file.remembered();
     }
 
-    /** Reads the file of those settings, if there is one, and has such a thread write it; throws what {@link NetCluster#start} does. */
+    /** Reads the file, if the settings name one, and starts its writer. Throws as {@link NetCluster#start} does. */
     static SnapshotKeeper of(NodeSettings settings, ThreadFactory threads) {
         Path path = settings.snapshotFile;
         return new SnapshotKeeper(
@@ -48,7 +48,7 @@ final class SnapshotKeeper {
                         : SnapshotFile.open(path, settings.rejoinAfterLeave, threads));
     }
 
-    /** Before the node starts. */
+    /** Restores the node's clocks, before it starts. */
     void restore(Node node) {
         if (file != null) {
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
@@ -56,8 +56,8 @@ final class SnapshotKeeper {
     }
 
     /**
-     * After the node has started: joins whom it remembers, in random order, until one answers; if nobody does, again after
-     * each reconnect interval, until it has company. Events that it has missed, and others remember, are heard.
+     * Joins the remembered members in random order until one answers, and repeats that after each reconnect interval
+     * while the node is alone. The node hears the events that it has missed, as far as others remember them.
      */
     void rejoin(NetCluster cluster, EventLoop loop, long intervalNanos) {
         List<String> known = new ArrayList<>();
@@ -100,7 +100,7 @@ final class SnapshotKeeper {
                 }));
     }
 
-    /** Addresses of members of then that are this node's now. */
+    /** Returns the remembered addresses that have turned out to be this node's own. */
     private static List<String> own(JoinResult result) {
         return result.seeds().stream()
                 .filter(JoinResult.Seed::self)
@@ -116,7 +116,7 @@ final class SnapshotKeeper {
         return true;
     }
 
-    /** The node said something. */
+    /** Records an event, if it concerns the file. */
     void on(Event event) {
         if (file == null) {
             return;
@@ -136,21 +136,21 @@ final class SnapshotKeeper {
         }
     }
 
-    /** The node has said what it had to say; its clock of intents has come to that time. */
+    /** Records the Lamport time of intents, after a batch of events. */
     void clock(long memberTime) {
         if (file != null) {
             file.clocks(memberTime - 1, eventTime, queryTime);
         }
     }
 
-    /** The node leaves. */
+    /** Records that the node leaves. */
     void leave() {
         if (file != null) {
             file.leave();
         }
     }
 
-    /** What became of the file, by name; nothing without one. From any thread. */
+    /** Returns the file's figures by name; none without a file. Any thread. */
     Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         if (file != null) {
@@ -161,7 +161,7 @@ final class SnapshotKeeper {
         return figures;
     }
 
-    /** The node has stopped; completes when everything is on the disk. */
+    /** Closes the file. Completes when everything is on the disk. */
     CompletableFuture<Void> close() {
         return file == null ? CompletableFuture.completedFuture(null) : file.close();
     }

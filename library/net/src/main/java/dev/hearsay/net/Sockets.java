@@ -12,15 +12,15 @@ import java.net.InetSocketAddress;
 import java.util.Locale;
 
 /**
- * A node's two sockets, bound to one address and the same port. Bound on the thread that starts the node, so that a port
- * in use is found out there and then, and starting a node never waits for a busy event loop.
+ * A node's two sockets, on one address and port. They are bound on the thread that starts the node, so a port in use
+ * fails the start itself, and the start never waits for a busy event loop.
  *
  * @param udp for packets
  * @param tcp for streams that peers open
  * @param local what both are bound to
  */
 record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSocketAddress local) {
-    /** How often a free port is looked for: the one that UDP got may be taken for TCP. */
+    /** How often to try for a free port, because the one that UDP gets may be taken for TCP. */
     private static final int PORT_ATTEMPTS = 32;
 
     /**
@@ -44,12 +44,12 @@ record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSock
         }
     }
 
-    /** Whether a selector still knows one of them, which keeps it open even when it is closed. */
+    /** Returns whether a selector still knows one of them, which keeps it open even when it is closed. */
     boolean registered() {
         return udp.registered().getAsBoolean() || tcp.registered().getAsBoolean();
     }
 
-    /** Closes both; for a node that could not be started on them. */
+    /** Closes both, after a failed start. */
     void close() {
         close(udp);
         close(tcp);

@@ -7,12 +7,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 
-/** From Netty's buffers to the decoder's arrays. */
+/** Copies from Netty's buffers to the decoder's arrays. */
 final class StreamBytes {
 
     private StreamBytes() {}
 
-    /** Hands what arrived to the decoder; the message if it is complete now, else null. */
+    /** Feeds bytes to the decoder. Returns the message once it is complete, otherwise null. */
     static @Nullable StreamMessage feed(StreamDecoder decoder, ByteBuf arrived) throws WireException {
         byte[] bytes = ByteBufUtil.getBytes(arrived);
         decoder.feed(bytes, 0, bytes.length);

@@ -27,12 +27,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The streams this node opens: connect, ask, read one reply, close. Each ends in exactly one answer to the node, at the
- * latest when it has been silent for the stream timeout. A stream that is held has only its beginning within that time, and no answer if the node closes it.
+ * The streams that this node opens: connect, send a request, read one reply, close. The node gets exactly one outcome
+ * for each, at the latest after a stream timeout of silence. For a held stream that timeout covers only the opening,
+ * and there is no outcome if the node closes it.
  *
- * <p>A node bound to one address connects from it, so that peers and firewalls see the address they know; with a wildcard
- * the routing table chooses, as in memberlist. How many streams are open is bounded by what opens them: the node's own
- * rounds, and the seeds of joins.
+ * <p>A node that is bound to one address connects from it, so that peers and firewalls see the address they know. With
+ * a wildcard the routing table chooses, as in memberlist. The node's own rounds and the seeds of joins bound the number
+ * of streams.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing a channel is heard through channelInactive.
 final class StreamClient {
@@ -74,7 +75,7 @@ final class StreamClient {
         outgoing.begin();
     }
 
-    /** Ends a held stream without a word to the node. */
+    /** Ends a held stream without telling the node. */
     void close(long stream) {
         Outgoing outgoing = open.get(stream);
         if (outgoing != null) {
@@ -92,9 +93,9 @@ final class StreamClient {
     }
 
     /**
-     * A request has arrived at this node. If a join of its own has sent that, the seed is this node itself: an address may lead back
-     * in many ways, through any interface, a name, a mapped port. Another node names itself in its request; a member of the same
-     * mind may send the same claims in the same order, but is known at its own address.
+     * Detects a seed that is this node itself, by comparing an incoming request with those of its own joins. Addresses
+     * cannot tell: any interface, name or mapped port may lead back. Another member may send the very same claims, but
+     * is known at its own address.
      */
     void recognise(StreamMessage request) {
         if (!(request instanceof StreamMessage.PushPull arrived) || !arrived.join()) {
@@ -111,7 +112,7 @@ final class StreamClient {
         }
     }
 
-    /** Whether another live member is known at that address. */
+    /** Returns whether another live member is known at that address. */
     private boolean isAnother(Address address) {
         PublishedView snapshot = driver.snapshot();
         return snapshot.members().stream()
@@ -120,7 +121,7 @@ final class StreamClient {
                         && !member.name().equals(snapshot.self().name()));
     }
 
-    /** Closes all streams; the node hears nothing of it, because it has stopped. */
+    /** Closes all streams without telling the node, which has stopped. */
     void close() {
         for (Outgoing outgoing : new ArrayList<>(open.values())) {
             outgoing.end();
@@ -140,7 +141,7 @@ final class StreamClient {
         private final SilenceTimer silence = new SilenceTimer(loop, timeoutNanos, this::timedOut);
         private boolean begun;
         private boolean asked;
-        /** A held stream is past the time for an answer: whatever arrives is thrown away. */
+        /** Whether a held stream is past the time for a reply, so that further input is discarded. */
         private boolean deaf;
 
         private boolean ended;
@@ -161,7 +162,8 @@ final class StreamClient {
 
         private void connected(ChannelFuture connecting) {
             if (!connecting.channel().isRegistered()) {
-                // It never came as far as the loop, mostly for want of a file descriptor: there is nothing to close.
+                // The channel never reached the loop, mostly for lack of a file descriptor, so there is nothing to
+                // close.
                 loop.execute(() -> {
                     channel = null;
                     fail(connecting.cause());
@@ -171,7 +173,7 @@ final class StreamClient {
             } else if (ended) {
                 connecting.channel().close();
             } else if (request instanceof StreamMessage.PushPull) {
-                // Only now: a seed that does not answer the connection keeps nobody waiting.
+                // Only once connected, so that a seed that does not answer holds up no other push/pull.
                 pushPulls.add(() -> {
                     begun = !ended;
                     return begun && ask(connecting.channel());

@@ -34,14 +34,13 @@ import org.slf4j.LoggerFactory;
 /**
  * The streams that peers open: one request, at most one reply, then the end.
  *
- * <p>While {@value #MAX_OPEN} are open no further one is accepted: peers wait in the kernel's queue until one ends. That
- * is kinder than memberlist, which drops them: a thousand nodes may join one seed at once. So that streams which say
- * nothing, or never read their reply, keep nobody out, the oldest makes room then, once it is older than a tenth of the
- * stream timeout. What has been received on all together is bounded, too: above it, the stream that sent most is
- * closed. A reply is followed by half a close; the rest follows when the peer has read it and closed its side.
+ * <p>While {@value #MAX_OPEN} are open, further peers wait in the kernel's queue. memberlist drops them, but a thousand
+ * nodes may join one seed at once. Silent streams must not keep others out, so the oldest is closed then, once it is
+ * older than a tenth of the stream timeout. If all streams together have received too many bytes, the one that sent
+ * most is closed. After a reply the node closes its own side, and waits for the peer to close the other.
  *
- * <p>A stream whose request holds it counts no longer, once the node has accepted it: then it costs a file descriptor and
- * no buffer, and how many there may be is the node's decision.
+ * <p>A held stream no longer counts once the node has accepted it. It costs a file descriptor and no buffer, and the
+ * node bounds their number.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Closing a channel is heard through channelInactive.
 final class StreamServer extends ChannelInboundHandlerAdapter {
@@ -51,10 +50,10 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     /** Most bytes received on the streams that are open; above that, the one that sent most is closed. */
     static final long MAX_HELD_BYTES = 128L << 20;
 
-    /** A stream is left alone for this share of the stream timeout, even if others wait. */
+    /** A stream may stay for the stream timeout divided by this, even if others wait. A guess. */
     private static final int PATIENCE_SHARE = 10;
 
-    /** What cannot be accepted is said this seldom. */
+    /** The pause between warnings that streams cannot be accepted. */
     private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final Logger log = LoggerFactory.getLogger(StreamServer.class);
@@ -119,7 +118,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Ends a held stream without a word to the node. */
+    /** Ends a held stream without telling the node. */
     void close(long stream) {
         Incoming incoming = open.get(stream);
         Channel channel = incoming == null ? kept.remove(stream) : incoming.channel;
@@ -165,7 +164,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         admit();
     }
 
-    /** Out of file descriptors, mostly: tell, and try again in a moment. */
+    /** Logs a failure to accept, mostly a lack of file descriptors, and tries again in a moment. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         long now = System.nanoTime();
@@ -178,7 +177,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         listening.eventLoop().schedule(this::admit, 1, TimeUnit.SECONDS);
     }
 
-    /** Accepts as many at once as there is room for: a loop with many nodes comes by too rarely to take one each time. */
+    /** Accepts as many as there is room for, because a loop with many nodes comes by too rarely to take one at a time. */
     private void admit() {
         int room = MAX_OPEN - open.size();
         if (room > 0) {
@@ -193,7 +192,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Closes the oldest stream if there is still no room; if it is another one meanwhile, waits for that. */
+    /** Closes the oldest stream if there is still no room. If a younger one has become the oldest, waits for that. */
     private void makeRoom() {
         makingRoom = false;
         if (open.size() < MAX_OPEN || !listening.isOpen()) {
@@ -207,7 +206,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Too many bytes are held: closes the stream that sent most of them. */
+    /** Closes the stream that has sent most, because too many bytes are held. */
     private void holdLess() {
         Incoming largest = null;
         for (Incoming incoming : open.values()) {
@@ -232,7 +231,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         private final long since = System.nanoTime();
         private final SilenceTimer silence = new SilenceTimer(listening.eventLoop(), timeoutNanos, this::timedOut);
         private long received;
-        /** The request is complete, or will never be: what else arrives is thrown away. */
+        /** Whether the request is complete or has failed, so that further input is discarded. */
         private boolean heard;
 
         private boolean answered;
@@ -299,7 +298,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             return driver.onLink(connection);
         }
 
-        /** From now on this stream is nothing but a connection, whose end is heard. */
+        /** Keeps the stream open, only to hear when it ends. */
         private void keep() {
             kept.put(stream, channel);
             channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
@@ -307,7 +306,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             ended();
         }
 
-        /** The peer has nothing more to say (ChannelInputShutdownEvent): fine after the request, pointless before. */
+        /** Handles the peer's half-close: fine after the request, and the end of the stream before it. */
         @Override
         public void userEventTriggered(ChannelHandlerContext context, Object event) {
             if (answered || !heard) {
@@ -339,7 +338,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             });
         }
 
-        /** Nanoseconds since it was accepted. */
+        /** Returns the nanoseconds since it was accepted. */
         long age() {
             return System.nanoTime() - since;
         }
@@ -362,7 +361,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** A stream that stays open and says nothing. */
+    /** A held stream, which stays open and carries nothing. */
     private final class Kept extends ChannelInboundHandlerAdapter {
         private final long stream;
 

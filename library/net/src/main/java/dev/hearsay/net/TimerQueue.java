@@ -36,7 +36,7 @@ final class TimerQueue {
     /** Apart from the others, so that a stale one cannot hide behind them and keep the node watching. */
     private final PriorityQueue<Pending> judging = new PriorityQueue<>();
 
-    /** Those with slack: one of each periodic kind. */
+    /** The timers with slack: one of each periodic kind. */
     private final List<Pending> lenient = new ArrayList<>();
 
     private long added;
@@ -62,7 +62,7 @@ final class TimerQueue {
         (pending.timer instanceof Timer.Judging ? judging : pending.slack == 0 ? punctual : lenient).add(pending);
     }
 
-    /** How long the loop may sleep; negative if a timer is overdue. */
+    /** Returns how long the loop may sleep; negative if a timer is overdue. */
     long sleepNanos(long now) {
         while (judging() && stale.test(requireNonNull(judging.element().timer))) {
             judging.remove();
@@ -78,14 +78,14 @@ final class TimerQueue {
         return sleep;
     }
 
-    /** Of the two queues without slack, the one whose first timer is due first. */
+    /** Returns the queue without slack whose first timer is due earlier. */
     private PriorityQueue<Pending> earlier() {
         return judging.isEmpty() || (!punctual.isEmpty() && punctual.element().compareTo(judging.element()) < 0)
                 ? punctual
                 : judging;
     }
 
-    /** Whether a {@link Timer.Judging} is pending. */
+    /** Returns whether a {@link Timer.Judging} is pending. */
     boolean judging() {
         return !judging.isEmpty();
     }
@@ -103,7 +103,7 @@ final class TimerQueue {
         }
     }
 
-    /** The earliest that is due and was among the first so many added; null if there is none. */
+    /** Removes the earliest timer that is due and was added before the given number. Returns null if there is none. */
     private @Nullable Pending takeDue(long now, long before) {
         PriorityQueue<Pending> queue = earlier();
         Pending first = queue.peek();

@@ -13,9 +13,9 @@ final class TrackedThreads {
     private final Set<Thread> made = ConcurrentHashMap.newKeySet();
 
     /**
-     * For threads that nodes need: who waits for a node on one of them may wait for himself.
+     * Returns a factory for the threads that run nodes. Waiting for a node on one of them can deadlock.
      *
-     * @param name what they are called, with numbers behind it
+     * @param name the prefix of their names
      */
     ThreadFactory forNodes(String name) {
         return new Factory(name) {
@@ -27,20 +27,20 @@ final class TrackedThreads {
     }
 
     /**
-     * For threads that run code of the application.
+     * Returns a factory for threads that run the application's code.
      *
-     * @param name what they are called, with numbers behind it
+     * @param name the prefix of their names
      */
     ThreadFactory forApplications(String name) {
         return new Factory(name);
     }
 
-    /** Whether nodes need the current thread. */
+    /** Returns whether the current thread is one that runs nodes. */
     static boolean isNodes() {
         return Thread.currentThread() instanceof NodeThread;
     }
 
-    /** Whether it has made any that may not have ended. */
+    /** Returns whether it has made any that may not have ended. */
     boolean any() {
         return !made.isEmpty();
     }
@@ -82,7 +82,7 @@ final class TrackedThreads {
         void run() throws InterruptedException;
     }
 
-    /** Waits, and then does what follows, on a thread of the JVM's: only so can all of ours have ended by then. */
+    /** Waits and then runs the action, on the JVM's common pool, so that all of our threads can end meanwhile. */
     static void afterwards(Wait wait, Runnable next) {
         var unused = CompletableFuture.runAsync(() -> {
             try {

@@ -15,20 +15,19 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One thing on its way to the listeners.
+ * An event on its way to the listeners.
  *
- * @param event what the node said
- * @param query how to answer it, if it is a query: the same for all listeners, as there is one answer
+ * @param query the means to answer it, if it is a query. All listeners share it, because there is one answer
  */
 record ListenerEvent(Event event, @Nullable IncomingQuery query) {
-    /** Whether it concerns an application at all. */
+    /** Returns whether applications hear of such an event. */
     static boolean concerns(Event event) {
         return event instanceof Event.MemberEvent
                 || event instanceof Event.UserEvent
                 || event instanceof Event.ReachChanged;
     }
 
-    /** Tells the listener from now on, as one of those. */
+    /** Adds a queue for the listener to the list, until the subscription is closed. */
     static Subscription subscribe(
             Listener listener,
             List<ListenerQueue<ListenerEvent>> listeners,
@@ -62,7 +61,6 @@ record ListenerEvent(Event event, @Nullable IncomingQuery query) {
         }
     }
 
-    /** What it is, for a log. */
     @Override
     public String toString() {
         return event.getClass().getSimpleName();

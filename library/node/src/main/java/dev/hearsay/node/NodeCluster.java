@@ -74,51 +74,49 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the application sees it, whatever drives it: posts commands to the node's loop, reads its snapshot, hands its
- * events to the listeners.
+ * A node as the application sees it, under either driver. It posts commands to the node's loop, reads what the loop has
+ * published, and passes events to listeners. Each capability is a feature ({@link FeatureList}), which this class only
+ * looks up.
  *
  * @param <D> the driver
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The second future of a whenComplete is of no use to anybody.
 public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final NodeSetup setup;
-    /** What drives the node. */
+    /** The node's loop. */
     protected final D driver;
 
     private final SerfLayer serf;
     private final Members members;
     private final Joins joins;
     private final Features features;
-
     private final NodeSharedState state;
     private final List<ListenerQueue<ListenerEvent>> listeners = new CopyOnWriteArrayList<>();
-    /** What slow listeners have missed. */
+    /** Counts the events that slow listeners have missed. */
     protected final AtomicLong listenerDropped = new AtomicLong();
 
-    /** How the application is called. */
     private final Callbacks callbacks;
 
     private final RejectedCalls rejected;
     private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
     private final Shutdown shutdown;
     private final CompletableFuture<Void> closed;
-    /** What callers wait for; fails when the node stops first. */
     private final Promises promises;
 
     /**
-     * What a node is made of.
+     * The parts that a driver supplies while the node is constructed.
      *
      * @param <D> the driver
      */
     public interface Parts<D extends NodeLoop> {
-        /** The driver, of a node that has not begun. */
+        /** Makes the driver, without starting it. */
         D driver(NodeHost host);
 
-        /** Where the node keeps its shared state; null: nowhere. Asked for when there is a driver. */
+        /** Returns the store for shared state, or null for none. Called after {@link #driver}. */
         @Nullable StateStore store();
     }
 
-    /** Puts a node together; the driver begins later. */
+    /** Puts a node together. The driver starts it later. */
     protected NodeCluster(NodeSetup setup, Parts<D> parts) {
         this.setup = setup;
         this.driver = parts.driver(new Dispatcher());
@@ -140,38 +138,38 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     // ---- what drivers differ in
 
-    /** The addresses of a seed, at least one; completes on any thread, exceptionally with {@link Seed.Unresolved} if there are none. */
+    /** Finds a seed's addresses, at least one, or fails with {@link Seed.Unresolved}. May complete on any thread. */
     protected abstract CompletableFuture<List<Address>> resolve(Seed seed);
 
-    /** Makes what runs the health checks. Called at most once, on any thread. */
+    /** Makes the runner of health checks. Called at most once, on any thread. */
     protected abstract CheckRunner checkRunner();
 
     /** On the loop: opens the connection of a link. See {@link Connection.Dialer}. */
     protected abstract Connection dial(Address to, Connection.Listener listener);
 
-    /** On the loop: the node says something, before the application hears of it. */
+    /** On the loop: takes an event before the application hears it. */
     protected void onSaid(Event event) {}
 
-    /** On the loop: the node has said what it had to say. */
+    /** On the loop: a batch of events has ended. */
     protected void onAllSaid() {}
 
     /** On the loop: the node is about to leave. */
     protected void onLeave() {}
 
-    /** On the loop: an event about what the layer above said; there is none with Serf. */
+    /** On the loop: takes the remaining events, such as the user messages of bare memberlist. */
     protected void onUpper(Event event) {}
 
-    /** The node has stopped: what is still to be done before it is closed. */
+    /** Closes the driver's files after the node has stopped. */
     protected CompletableFuture<Void> onStop() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** The node has stopped, and what it keeps is closed; completes when its threads have ended, too, never with a failure. */
+    /** Releases the driver's threads, last of all. Completes when they have ended, and never fails. */
     protected CompletableFuture<Void> onClosed() {
         return CompletableFuture.completedFuture(null);
     }
 
-    /** What became of what the node keeps beyond its process, by name; any thread. */
+    /** Returns the figures of the driver's files, by name. Any thread. */
     protected Map<String, Long> kept() {
         return Collections.emptyMap();
     }
@@ -234,7 +232,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return result;
     }
 
-    /** Announces other metadata. */
+    /** Replaces the node's metadata. */
     protected final CompletableFuture<Void> updateMeta(Bytes meta) {
         CompletableFuture<Void> result = promise();
         command(() -> {
@@ -258,7 +256,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         int seconds = restartSeconds(within);
         CompletableFuture<Void> result = promise();
         if (!wire().serf()) {
-            fail(result, new IllegalStateException("on bare memberlist nobody would understand it: use leave"));
+            fail(result, new IllegalStateException("a restart cannot be announced on bare memberlist: use leave"));
             return result;
         }
         shutdown.whenLeft(() -> complete(result, null));
@@ -280,7 +278,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return () -> beforeLeave.remove(action);
     }
 
-    /** Runs the actions of {@link #beforeLeave}, and the goodbye once a member that stays has the shared state, with what they write. */
+    /** Runs the actions of {@link #beforeLeave}, hands the shared state off with their writes, and then says goodbye. */
     private void prepareGoodbye(Runnable goodbye) {
         for (Runnable action : beforeLeave) {
             try {
@@ -292,7 +290,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         command(() -> state.handOff(shutdown.handoffNanos(), goodbye));
     }
 
-    /** The time in whole seconds, rounded up. */
+    /** Checks the time, and rounds it up to whole seconds. */
     private static int restartSeconds(Duration within) {
         boolean positive = !requireNonNull(within, "within is null").isNegative() && !within.isZero();
         if (!positive || within.compareTo(Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS)) > 0) {
@@ -302,7 +300,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return (int) within.plusNanos(999_999_999).toSeconds();
     }
 
-    /** A closing node works on while it hands its partitions over, because that takes requests. */
+    /** Returns whether the node is closing. It still takes calls while it hands over, because that needs requests. */
     private boolean refusesCalls() {
         return shutdown.begun() && !features.handingOver();
     }
@@ -470,7 +468,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         return Figures.print(figures());
     }
 
-    /** What {@link #stats} prints, as values: each a {@code Long}, a {@code Boolean} or a word. */
+    /** Returns the {@link #stats} as values: each a {@code Long}, a {@code Boolean} or a word. */
     public final Map<String, Object> figures() {
         Map<String, Object> figures =
                 Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
@@ -503,7 +501,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     /**
-     * Has {@link #close()} say goodbye first, as {@link #leave()} does, for at most that long; zero, the default: it stops at once.
+     * Makes {@link #close()} leave first, for at most this long. With zero, the default, it stops at once.
      *
      * @throws IllegalArgumentException if it is negative
      */
@@ -511,53 +509,52 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         shutdown.goodbyeWithin(atMost);
     }
 
-    /** How long {@link #close()} may take to hand over and say goodbye before it stops the node, in nanoseconds. */
+    /** Returns how many nanoseconds {@link #close()} may take to hand over and say goodbye. */
     protected final long goodbyeNanos() {
         return Math.max(shutdown.goodbyeNanos(), features.closingNanos());
     }
 
-    /** Name, bound port and status, for a log. */
     @Override
     public String toString() {
         return setup.name() + " at " + driver.snapshot().self().address() + (closed.isDone() ? " (closed)" : "");
     }
 
-    /** Has the loop do something, unless the node has stopped: then the caller's promise fails. */
+    /** See {@link NodeLoop#command}. */
     protected final void command(Runnable action) {
         driver.command(action);
     }
 
-    /** A future that a caller waits for; it fails when the node is or becomes closed. */
+    /** See {@link Promises#make()}. */
     protected final <T> CompletableFuture<T> promise() {
         return promises.make();
     }
 
-    /** Whoever waits for it goes on at once; what hangs on it runs where the application wants it. */
+    /** See {@link Promises#complete}. */
     protected final <T> void complete(CompletableFuture<T> future, @Nullable T value) {
         promises.complete(future, value);
     }
 
-    /** Fails it, likewise. */
+    /** See {@link Promises#fail}. */
     protected final void fail(CompletableFuture<?> future, Throwable failure) {
         promises.fail(future, failure);
     }
 
-    /** The node's name. */
+    /** Returns the node's name. */
     protected final String name() {
         return setup.name();
     }
 
-    /** How the application is called. */
+    /** Returns where the application's listeners run. */
     protected final Callbacks callbacks() {
         return callbacks;
     }
 
-    /** What the cluster shares, for the driver that tells it when the node begins. */
+    /** Returns the shared state, which the driver starts with the node. */
     protected final NodeSharedState shared() {
         return state;
     }
 
-    /** The same tags, if there is no null in them: whoever gives one wants to know where it is. */
+    /** Returns the tags, or throws an exception that says where a null is. */
     private static Map<String, String> checkTags(Map<String, String> tags) {
         requireNonNull(tags, "tags is null").forEach((key, value) -> {
             requireNonNull(key, "a key in tags is null");
@@ -634,7 +631,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         }
     }
 
-    /** Takes what the node says, on its loop: some of it is for the application's listeners, the rest for a part of this. */
+    /** Passes the node's events to the features, the driver and the listeners. On the loop. */
     private final class Dispatcher implements NodeHost {
         @Override
         public Connection.Listener onLink(Connection connection) {

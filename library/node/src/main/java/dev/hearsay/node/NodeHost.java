@@ -5,15 +5,15 @@ import dev.hearsay.node.link.Connection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What surrounds a node; called on its loop. */
+/** What a driver reports to. Called on the node's loop. */
 public interface NodeHost {
-    /** What the node said during a turn, in order. */
+    /** Takes the events of one or more turns, in order. */
     void onEvents(List<Event> events);
 
     /**
-     * The node says something, in the middle of a turn.
+     * Offers an event in the middle of a turn.
      *
-     * @return whether it was about shared state: then nobody else hears of it
+     * @return whether it was about shared state, so that it is left out of {@link #onEvents}
      */
     default boolean onState(Event event) {
         return false;

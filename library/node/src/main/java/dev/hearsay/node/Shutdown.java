@@ -7,11 +7,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * How a node ends: it says goodbye if it is to, then stops, then what belongs to it is closed. Any thread, unless said otherwise.
- */
+/** Ends a node: it leaves first if it was asked to, and then stops. Any thread, unless said otherwise. */
 final class Shutdown {
-    /** What the goodbye itself gets of a closing node's time, or a quarter if that is less. On a LAN it takes 0.3 s. */
+    /**
+     * The time that a closing node reserves for the goodbye, or a quarter of its time if that is less. On a LAN it
+     * takes 0.3 s.
+     */
     private static final long FAREWELL_NANOS = 1_000_000_000;
 
     private final NodeLoop loop;
@@ -29,7 +30,7 @@ final class Shutdown {
         this.loop = loop;
     }
 
-    /** How long the node may take to say goodbye when it is closed; zero: it says none. */
+    /** Sets how long a closing node may take to leave. With zero it does not leave. */
     void goodbyeWithin(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("leaveOnClose is " + time + ": must be zero or more");
@@ -38,12 +39,11 @@ final class Shutdown {
                 time.compareTo(Duration.ofDays(1)) > 0 ? Duration.ofDays(1).toNanos() : time.toNanos();
     }
 
-    /** That time. */
     long goodbyeNanos() {
         return goodbyeNanos;
     }
 
-    /** Whether the application has closed the node, or it has stopped. */
+    /** Returns whether the application has closed the node, or it has stopped. */
     boolean begun() {
         return closing.get();
     }
@@ -51,8 +51,9 @@ final class Shutdown {
     /**
      * Ends the node, once.
      *
-     * @param leave has it say goodbye, on the loop
-     * @param beforeStop for a node that says none: gets the stop, on the loop, and runs it when its own work has ended
+     * @param leave makes it leave, on the loop
+     * @param beforeStop for a node that does not leave: gets the stop on the loop, and runs it when its own work has
+     *     ended
      */
     void begin(Runnable leave, Consumer<Runnable> beforeStop) {
         if (!closing.compareAndSet(false, true)) {
@@ -70,7 +71,7 @@ final class Shutdown {
             }
             farewellAt = loop.nanoTime() + within - Math.min(within / 4, FAREWELL_NANOS);
             loop.schedule(() -> loop.stop(null), within);
-            // Later, because that is in the middle of what the node says.
+            // Later, because this runs in the middle of a batch of events.
             whenLeft(() -> loop.execute(() -> loop.stop(null)));
             leave.run();
         });
@@ -86,12 +87,12 @@ final class Shutdown {
         left.complete(null);
     }
 
-    /** Runs on the loop when the goodbye has been said; at once, and here, if it has. */
+    /** Runs the action on the loop when the goodbye has been said, or at once on this thread if it has. */
     void whenLeft(Runnable action) {
         var unused = left.thenRun(action);
     }
 
-    /** On the loop: the node has stopped, whoever wanted it. */
+    /** On the loop: the node has stopped, for whatever reason. */
     void onStopped() {
         closing.set(true);
     }

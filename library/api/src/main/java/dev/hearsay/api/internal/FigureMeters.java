@@ -80,7 +80,7 @@ public final class FigureMeters {
         });
     }
 
-    /** The name without the prefix that sets our figures apart from Serf's. */
+    /** Returns the name without the prefix that sets our figures apart from Serf's. */
     public static String name(String figure) {
         return figure.startsWith(OURS) ? figure.substring(OURS.length()) : figure;
     }
@@ -111,7 +111,7 @@ public final class FigureMeters {
         return from.getOrDefault(name, 0.0);
     }
 
-    /** True counts one, false none; null for a word. */
+    /** Returns 1 for true, 0 for false, and null for a word. */
     private static @Nullable Double number(Object counted) {
         if (counted instanceof Boolean flag) {
             return flag ? 1.0 : 0.0;

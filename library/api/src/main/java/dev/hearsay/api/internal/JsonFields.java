@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Values as maps of texts, numbers, booleans, lists and such maps: every JSON library writes them without being told how. Names and forms are
- * those of the agent's HTTP interface. Nothing in them is null.
+ * Builds maps of texts, numbers, booleans, lists and such maps, which every JSON library can write without
+ * configuration. Names and forms are those of the agent's HTTP interface. Nothing in them is null.
  */
 public final class JsonFields {
     private final Map<String, Object> fields = new LinkedHashMap<>();
@@ -22,7 +22,7 @@ public final class JsonFields {
         return this;
     }
 
-    /** Bytes that are usually text: as text if they are, and as Base64 in any case. */
+    /** Adds bytes as Base64, and also as text if they are UTF-8. */
     public JsonFields with(String name, Bytes value) {
         String text = value.text();
         if (Bytes.of(text).equals(value)) {
@@ -32,13 +32,13 @@ public final class JsonFields {
         return this;
     }
 
-    /** A list of its own, as a JSON library need not know every collection. */
+    /** Adds a copy as a plain list, because a JSON library need not know every collection. */
     public JsonFields with(String name, Collection<?> values) {
         fields.put(name, Collections.unmodifiableList(new ArrayList<>(values)));
         return this;
     }
 
-    /** In the order in which they were added; immutable. */
+    /** Returns the fields in the order in which they were added. Immutable. */
     public Map<String, Object> map() {
         return Collections.unmodifiableMap(fields);
     }

@@ -10,7 +10,7 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** How many members there are by status, and how many events about members this node heard by kind. */
+/** Counts members by status, and the events about members by kind. */
 public final class MemberMeters {
     private MemberMeters() {}
 

@@ -21,7 +21,7 @@ final class CallbackQueue extends LinkedBlockingQueue<Runnable> {
         }
     }
 
-    /** Whether a thread waits for a task. */
+    /** Returns whether a thread waits for a task. */
     boolean hasSleepers() {
         return !sleepers.isEmpty();
     }

@@ -14,12 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Threads for the code of applications, which may do anything: few as long as it returns, and more when tasks wait and no thread has begun one
- * for {@value #LOOK_NANOS} ns. So whoever blocks a thread delays nobody else for long, and a thousand short tasks at once still run on
- * {@value #THREADS} threads. At most {@value #MAX_THREADS}; idle ones end.
+ * The library's threads for the application's code, which may block. A thousand short tasks run on {@value #THREADS}
+ * threads. If tasks wait and none has begun for {@value #LOOK_NANOS} ns, the pool grows, up to {@value #MAX_THREADS}.
+ * So a blocked callback delays the others only briefly. Idle threads end.
  */
 public final class CallbackThreads extends ThreadPoolExecutor {
+
+    /** These three are guesses: enough for short callbacks, a bound for blocked ones, and a barely noticeable delay. */
     static final int THREADS = 2;
+
     public static final int MAX_THREADS = 256;
     static final long LOOK_NANOS = 50_000_000;
 
@@ -29,12 +32,12 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     /** The pause between the wake-ups of such a loop. One for each callback would put it further behind. */
     private static final long BEHIND_WAKE_NANOS = 500_000;
 
-    /** Wake-ups a second that a loop spends on news at once. Beyond that, news waits for {@link #NEWS_NANOS} and shares one. */
+    /** How many wake-ups a second a loop spends on news. Beyond that, news waits for {@link #NEWS_NANOS} and shares one. */
     static final int NEWS_WAKES = 200;
 
     private static final long NEWS_NANOS = 2_000_000;
 
-    /** With more tasks between two looks, the next is so near that the watching thread stays. */
+    /** With more tasks than these between two looks, the watching thread stays, because it will soon be needed again. */
     private static final int BUSY_TASKS = 8;
 
     private static final int IDLE_SECONDS = 10;
@@ -47,10 +50,9 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     private final AtomicLong begun = new AtomicLong();
 
     /**
-     * None yet; they come with the tasks.
+     * Makes a pool whose threads start with the first tasks.
      *
-     * @param name what the threads are called, with numbers behind it
-     * @param threads makes them
+     * @param name the prefix of the threads' names
      */
     public CallbackThreads(String name, ThreadFactory threads) {
         this(name, threads, LOOK_NANOS);
@@ -71,8 +73,8 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     }
 
     /**
-     * These threads, for the nodes of one loop. A wake-up costs more than most callbacks. So the loop first runs the few tasks that it
-     * already has, and then wakes a thread once.
+     * Returns these threads for the nodes of one loop. A wake-up costs more than most callbacks. So the loop first runs
+     * the few tasks that it already has, and then wakes a thread once.
      */
     public BatchingExecutor from(EventLoop loop) {
         return new FromLoop(loop);
@@ -183,7 +185,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         begun.incrementAndGet();
     }
 
-    /** Looks as long as tasks wait. */
+    /** Watches for blocked threads as long as tasks wait. */
     private void watch() {
         long before;
         do {
@@ -199,7 +201,10 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         } while (!getQueue().isEmpty() || !mayEnd(begun.get() - before));
     }
 
-    /** Unless tasks keep coming, or one has come at the last moment, and nobody else has begun to watch. */
+    /**
+     * Returns whether the watching thread may end: not if tasks keep coming, or one has just come and nobody else
+     * watches.
+     */
     private boolean mayEnd(long tasks) {
         // Setting it interrupts all idle threads.
         if (getCorePoolSize() != THREADS) {
@@ -212,7 +217,10 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         return getQueue().isEmpty() || !watching.compareAndSet(false, true);
     }
 
-    /** By half of what there is, so that it takes half a second to the bound; no more than there are tasks for. */
+    /**
+     * Grows the pool by half, so that it reaches its bound in about half a second. Threads start only for waiting
+     * tasks.
+     */
     private void grow() {
         int threads = getPoolSize();
         int more = Math.min(threads + Math.max(1, threads / 2), MAX_THREADS);

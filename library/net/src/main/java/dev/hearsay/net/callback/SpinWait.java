@@ -8,7 +8,10 @@ import java.util.function.LongSupplier;
  * doubles the number of waits that are skipped after it. For one thread.
  */
 final class SpinWait {
+
+    /** A guess at what it costs to sleep and be woken. */
     static final long MAX_NANOS = 50_000;
+
     static final int MAX_SKIPS = 1024;
 
     private final LongSupplier nanoTime;

@@ -31,7 +31,7 @@ abstract class Attempt {
         this.result = result;
     }
 
-    /** What the output starts with. All members see it, so it must not contain credentials. */
+    /** Returns the start of the output. All members see it, so it must not contain credentials. */
     abstract String title();
 
     /** Sends the request, and has the response lead to {@link #finish}. */

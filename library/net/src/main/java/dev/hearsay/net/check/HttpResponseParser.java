@@ -141,12 +141,12 @@ final class HttpResponseParser {
         return new ProtocolException("the response is not valid HTTP: " + why);
     }
 
-    /** Whether the final status and all its headers have arrived. */
+    /** Returns whether the final status and all its headers have arrived. */
     boolean hasHead() {
         return expecting != Expecting.STATUS && expecting != Expecting.HEADER;
     }
 
-    /** Whether the body has no stated length. */
+    /** Returns whether the body has no stated length. */
     boolean endsAtClose() {
         return expecting == Expecting.CONTENT && remaining == UNTIL_CLOSE;
     }
@@ -155,12 +155,12 @@ final class HttpResponseParser {
         return code;
     }
 
-    /** The code with its reason phrase. */
+    /** Returns the code with its reason phrase. */
     String status() {
         return status;
     }
 
-    /** The header {@code Location}; empty if there is none. */
+    /** Returns the header {@code Location}; empty if there is none. */
     String location() {
         return location;
     }

@@ -21,7 +21,7 @@ final class Output {
         total += bytes.length;
     }
 
-    /** All bytes so far, kept or not. */
+    /** Returns the number of bytes so far, kept or not. */
     long total() {
         return total;
     }

@@ -33,16 +33,16 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One look-up: {@code /etc/hosts} first, then the DNS servers, each with what the system's files say at this moment. Nothing is taken
- * from a cache, and nothing stays open afterwards. It reads files: not on an event loop. One thread at a time.
+ * One look-up: {@code /etc/hosts} first, then the DNS servers. It reads the system's files anew, uses no cache, and
+ * leaves nothing open. It blocks, so it must not run on an event loop. One thread at a time.
  */
 public final class DnsLookup implements AutoCloseable {
-    /** A server that does not answer for so long is given up for the next one. */
+    /** How long a server has to answer before the next one is asked. */
     private static final long QUERY_TIMEOUT_MILLIS = 2_000;
 
     private final EventLoop loop;
     private final Path resolvConf;
-    /** Made when the hosts file is not enough: most of what is to be loaded is behind it. */
+    /** Made only if the hosts file has no answer, because it loads many classes. */
     private @Nullable DnsNameResolver resolver;
 
     /**
@@ -55,12 +55,15 @@ public final class DnsLookup implements AutoCloseable {
      */
     public record Service(int priority, int weight, int port, String target) {}
 
-    /** With the files of the system; packets are sent and received on the loop. */
+    /** Makes a look-up with the system's files. Its packets go through the loop. */
     public static DnsLookup ofSystem(EventLoop loop) {
         return new DnsLookup(loop, Path.of("/etc/resolv.conf"));
     }
 
-    /** The same with another file in place of {@code /etc/resolv.conf}; where there is none, with what Netty knows of the platform. */
+    /**
+     * Uses another file in place of {@code /etc/resolv.conf}, or Netty's defaults for the platform if that does not
+     * exist.
+     */
     DnsLookup(EventLoop loop, Path resolvConf) {
         this.loop = loop;
         this.resolvConf = resolvConf;
@@ -97,7 +100,7 @@ public final class DnsLookup implements AutoCloseable {
         return builder.build();
     }
 
-    /** All addresses of the name, IPv4 and IPv6; fails if there are none. */
+    /** Finds all IPv4 and IPv6 addresses of a name. Fails if there are none. */
     public CompletableFuture<List<InetAddress>> addresses(String name) {
         HostsFileEntriesProvider hosts = HostsFileEntriesProvider.parser().parseSilently();
         String key = name.toLowerCase(Locale.ROOT);
@@ -113,7 +116,7 @@ public final class DnsLookup implements AutoCloseable {
         }
     }
 
-    /** The services that the SRV records of that name tell, in the order in which to try them this time; fails if there are none. */
+    /** Finds the targets of a name's SRV records, in the order in which to try them. Fails if there are none. */
     public CompletableFuture<List<Service>> services(String name) {
         try {
             return toStage(dns().resolveAll(new DefaultDnsQuestion(name, DnsRecordType.SRV)))
@@ -136,8 +139,8 @@ public final class DnsLookup implements AutoCloseable {
     }
 
     /**
-     * By priority; of equals, each comes first as often as its weight says (RFC 2782), and one without weight after those that have some. The
-     * least of random numbers with exponential distributions belongs to each as often as its rate says.
+     * Orders services by priority, and randomly by weight within one (RFC 2782). Those without weight come last. Each
+     * draws an exponential number with its weight as the rate, so it is the smallest in proportion to that weight.
      */
     static List<Service> inOrder(List<Service> services, RandomGenerator random) {
         Map<Service, Double> turns = new HashMap<>();
@@ -150,7 +153,7 @@ public final class DnsLookup implements AutoCloseable {
                 .toList();
     }
 
-    /** Priority, weight, port and target; null if it is too short, or says that there is no such service. */
+    /** Reads an SRV record. Returns null if it is too short, or says that there is no such service. */
     private static @Nullable Service service(ByteBuf content) {
         if (content.readableBytes() < 7) {
             return null;

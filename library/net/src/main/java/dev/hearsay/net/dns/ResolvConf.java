@@ -15,6 +15,8 @@ import java.util.List;
  */
 record ResolvConf(List<String> search, int ndots) {
     private static final String NDOTS = "ndots:";
+
+    /** The limit in resolv.conf(5). */
     private static final int MAX_NDOTS = 15;
 
     /** Reads the file. The last line of a kind counts, as with the system's resolver. */

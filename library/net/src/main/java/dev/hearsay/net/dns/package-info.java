@@ -1,6 +1,6 @@
 /**
- * Names as the system means them, asked anew each time: the JVM keeps what it found for 30 s, or for ever, which is too long for whoever
- * waits for others to appear.
+ * Looks names up anew each time. The JVM caches answers for 30 s or for ever, which is too long for a node that waits
+ * for others to appear.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -2,11 +2,11 @@ package dev.hearsay.net.file;
 
 import java.util.function.Supplier;
 
-/** Java closes each file that an interrupted thread reads or writes. Whoever has been interrupted may use files all the same. */
+/** Lets an interrupted thread use files. Java would close each file channel that such a thread reads or writes. */
 public final class Uninterrupted {
     private Uninterrupted() {}
 
-    /** Does it on this thread as if that had not been interrupted before; afterwards the thread is again. */
+    /** Runs the action with the thread's interrupt cleared, and restores the interrupt afterwards. */
     public static <T> T call(Supplier<T> action) {
         boolean interrupted = Thread.interrupted();
         try {

@@ -1,5 +1,5 @@
 /**
- * What files need besides reading and writing, whatever is in them.
+ * Helpers for files.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -9,17 +9,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The address that a node which listens on all interfaces tells others to reach it at.
+ * The address that a node advertises if it listens on all interfaces. In order:
  *
  * <ol>
- *   <li>the one from which this machine reaches the seed, if there is one;
+ *   <li>the one from which this machine reaches the seed, if there is a seed;
  *   <li>that of the default route, unless this leads into a tunnel and there is another;
- *   <li>without routes: a private one before a public one.
+ *   <li>without routes, a private one before a public one.
  * </ol>
  *
- * Never loopback, link-local, or of a bridge to containers; a bridge that has the default route leads to the outside. On one
- * interface, an address with a network around it goes before one that stands alone, and one that stays before one that
- * passes.
+ * <p>It is never loopback, link-local, or on a bridge to containers, unless that bridge has the default route. On one
+ * interface, an address in a network goes before a single host address, and a lasting one before a temporary one.
  *
  * @param chosen null if this machine has nothing but loopback
  * @param reason why that one, for a person; empty if there was no choice
@@ -34,13 +33,13 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
             .thenComparing(LASTING)
             .thenComparing(each -> !each.inside());
 
-    /** Documentation addresses (RFC 5737 and 3849): nobody has them, so that only the default route leads there. */
+    /** Documentation addresses (RFC 5737 and 3849). No machine has them, so only the default route leads there. */
     static final InetAddress SOMEWHERE = ip(192, 0, 2, 1);
 
     static final InetAddress SOMEWHERE_V6 = ip(0x20, 0x01, 0x0D, 0xB8, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 1);
 
     /**
-     * Chooses.
+     * Chooses the address.
      *
      * @param v6 whether IPv6 goes before IPv4, where no seed decides
      * @param seed where the node will join first; null if that is not known
@@ -67,7 +66,7 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
     }
 
     /**
-     * The addresses of one interface that others can be told of, the best first: IPv4 before IPv6.
+     * Returns the addresses of one interface that may be advertised, the best first: IPv4 before IPv6.
      *
      * @param addresses those of the interface
      */
@@ -78,7 +77,7 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
                 .toList();
     }
 
-    /** Among usable addresses of one family, of which the first has the default route. */
+    /** Chooses among usable addresses of one family. {@code routed} has the default route. */
     private static AddressChoice of(@Nullable LocalAddress routed, List<LocalAddress> usable) {
         LocalAddress standing = lasting(routed, usable);
         LocalAddress best = usable.stream().min(BEST).orElse(null);
@@ -95,7 +94,7 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
         return new AddressChoice(chosen, reason, others);
     }
 
-    /** That address if it is usable and will stay, else a better one beside it. */
+    /** Returns the address if it is usable and lasting, otherwise a better one on its interface. */
     private static @Nullable LocalAddress lasting(@Nullable LocalAddress found, List<LocalAddress> usable) {
         if (found == null || !usable.contains(found)) {
             return null;

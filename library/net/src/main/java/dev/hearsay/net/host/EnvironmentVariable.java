@@ -37,8 +37,8 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
     /**
      * Finds the settings, by name. Other variables may have the prefix too: Kubernetes adds some for each service.
      *
-     * <p>An empty variable counts as absent, because the downward API gives that for a missing label. An empty key stays,
-     * to be refused: it must not turn encryption off.
+     * <p>An empty variable counts as absent, because the downward API gives that for a missing label. An empty key
+     * stays, to be refused: it must not turn encryption off.
      */
     public static List<EnvironmentVariable> in(Map<String, String> environment) {
         List<EnvironmentVariable> found = new ArrayList<>();
@@ -52,12 +52,12 @@ public record EnvironmentVariable(Kind kind, String name, String value) {
         return found;
     }
 
-    /** The key of a tag, as Spring Boot reads it: in lower case, with dots for underscores. */
+    /** Returns the key of a tag, as Spring Boot reads it: in lower case, with dots for underscores. */
     public String tag() {
         return name.substring(TAG_PREFIX.length()).toLowerCase(Locale.ROOT).replace('_', '.');
     }
 
-    /** Only the name: the value may be a key. */
+    /** Returns only the name, because the value may be a key. */
     @Override
     public String toString() {
         return name;

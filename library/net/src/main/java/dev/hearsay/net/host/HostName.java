@@ -23,8 +23,8 @@ public final class HostName {
     private HostName() {}
 
     /**
-     * The name, as {@code gethostname} returns it: neither shortened nor completed by a domain. Reads a file on Linux and
-     * runs the command {@code hostname} elsewhere.
+     * Returns the name, as {@code gethostname} returns it: neither shortened nor completed by a domain. Reads a file on
+     * Linux and runs the command {@code hostname} elsewhere.
      *
      * @throws UnknownHostException if nothing on this machine tells
      */
@@ -47,7 +47,7 @@ public final class HostName {
         }
     }
 
-    /** What the command prints; empty if it fails or takes too long. */
+    /** Returns what the command prints; empty if it fails or takes too long. */
     static String said(String... command) {
         try {
             Process process = new ProcessBuilder(command)

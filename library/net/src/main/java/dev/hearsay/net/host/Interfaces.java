@@ -36,7 +36,7 @@ public final class Interfaces {
 
     private Interfaces() {}
 
-    /** The addresses of all interfaces that are up, in the order in which these came to be. */
+    /** Returns the addresses of all interfaces that are up, the oldest interface first. */
     public static List<LocalAddress> addresses() {
         List<LocalAddress> addresses = new ArrayList<>();
         try {
@@ -50,19 +50,19 @@ public final class Interfaces {
                 }
             }
         } catch (SocketException e) {
-            // One vanished meanwhile: what was found so far. The operator can always say what to announce.
+            // An interface vanished meanwhile. Use what was found: the operator can always set the address.
             return addresses;
         }
         return addresses;
     }
 
-    /** The addresses of the interface, whether it is up or not; none if there is no such one. */
+    /** Returns the addresses of the interface, whether it is up or not; none if there is no such one. */
     public static List<LocalAddress> addresses(String name) throws SocketException {
         NetworkInterface found = NetworkInterface.getByName(name);
         return found == null ? List.of() : addresses(found, passing(IPV6));
     }
 
-    /** Whether this machine has that address, on an interface that is up. */
+    /** Returns whether this machine has that address, on an interface that is up. */
     public static boolean has(InetAddress ip) {
         try {
             NetworkInterface found = NetworkInterface.getByInetAddress(ip);
@@ -93,7 +93,7 @@ public final class Interfaces {
         return isInnerBridge(DEVICES, of.getName()) ? Link.BRIDGE : Link.NETWORK;
     }
 
-    /** Whether it is a bridge without a port to the outside. */
+    /** Returns whether it is a bridge without a port to the outside. */
     static boolean isInnerBridge(Path devices, String name) {
         Path ports = devices.resolve(name).resolve("brif");
         if (!Files.isDirectory(ports)) {
@@ -111,7 +111,7 @@ public final class Interfaces {
         return true;
     }
 
-    /** A network card, or a bond or VLAN on one. Only a card has a device behind it. */
+    /** Returns whether it is a network card, or a bond or VLAN on one. Only a card has a device behind it. */
     private static boolean isHardware(Path device) {
         return Files.exists(device.resolve("device"))
                 || Files.exists(device.resolve("bonding"))
@@ -127,7 +127,10 @@ public final class Interfaces {
         }
     }
 
-    /** IPv6 addresses that will not stay. The lines: address, index, bits, scope and flags in hexadecimal, and the name. */
+    /**
+     * Reads the temporary and deprecated IPv6 addresses. A line has address, index, bits, scope and flags in
+     * hexadecimal, and the name.
+     */
     static Set<InetAddress> passing(Path file) {
         Set<InetAddress> passing = new HashSet<>();
         try {
@@ -138,7 +141,7 @@ public final class Interfaces {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            // Not Linux, or no IPv6: nothing is known to pass.
+            // Not Linux, or no IPv6: no address is known to be temporary.
             return passing;
         }
         return passing;

@@ -20,7 +20,7 @@ public record LocalAddress(InetAddress ip, int prefix, String iface, Link link, 
         NETWORK,
         /** The other end of a tunnel, such as a VPN or a modem. */
         TUNNEL,
-        /** The containers or virtual machines of this machine: others cannot go there, or end up in their own. */
+        /** The containers or virtual machines of this machine, which other machines cannot reach. */
         BRIDGE,
         /** This machine itself. */
         LOOPBACK
@@ -30,7 +30,7 @@ public record LocalAddress(InetAddress ip, int prefix, String iface, Link link, 
         return ip instanceof Inet6Address;
     }
 
-    /** Whether it means anything elsewhere. A link-local address does so only on the same link, and with a zone. */
+    /** Returns whether other machines can use it. A link-local address works only on the same link, and with a zone. */
     boolean global() {
         return !ip.isLoopbackAddress()
                 && !ip.isLinkLocalAddress()
@@ -38,12 +38,12 @@ public record LocalAddress(InetAddress ip, int prefix, String iface, Link link, 
                 && !ip.isAnyLocalAddress();
     }
 
-    /** Whether it has no network around it, like those that keepalived moves from one machine to another. */
+    /** Returns whether it is a single host address, like those that keepalived moves between machines. */
     boolean alone() {
         return prefix == ip.getAddress().length * Byte.SIZE;
     }
 
-    /** Whether it is of a range for private networks. */
+    /** Returns whether it is in a private range. */
     boolean inside() {
         int first = ip.getAddress()[0] & 0xFF;
         int second = ip.getAddress()[1] & 0xFF;
@@ -54,12 +54,12 @@ public record LocalAddress(InetAddress ip, int prefix, String iface, Link link, 
                 : ip.isSiteLocalAddress() || (first == 100 && (second & 0xC0) == 64);
     }
 
-    /** The address as text. */
+    /** Returns the address as text. */
     public String host() {
         return NetUtil.toAddressString(ip);
     }
 
-    /** For a person: {@code 10.0.0.5 (eth0)}. */
+    /** Returns, for example, {@code 10.0.0.5 (eth0)}. */
     @Override
     public String toString() {
         return host() + " (" + iface + ")";

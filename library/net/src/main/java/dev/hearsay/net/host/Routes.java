@@ -6,13 +6,13 @@ import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import org.jspecify.annotations.Nullable;
 
-/** Which of its addresses this machine would send from. */
+/** Tells from which of its addresses this machine would send. */
 @FunctionalInterface
 public interface Routes {
     /** The kernel's routing table. A connected UDP socket tells what it says, and sends nothing. */
     Routes OF_KERNEL = Routes::ask;
 
-    /** The address from which packets there would come; null if there is no route. */
+    /** Returns the source address of packets to the target, or null if there is no route. */
     @Nullable InetAddress source(InetAddress target);
 
     private static @Nullable InetAddress ask(InetAddress target) {

@@ -4,10 +4,10 @@ import dev.hearsay.core.Address;
 import java.util.List;
 
 /**
- * What a snapshot file said.
+ * The content of a snapshot file.
  *
- * @param alive members that were alive when it was last written, this node mostly among them, in the order of their lines;
- *     at most {@value SnapshotReader#MAX_NAMES}
+ * @param alive members that were alive when it was last written, this node mostly among them, in the order of their
+ *     lines; at most {@value SnapshotReader#MAX_NAMES}
  * @param clock the last Lamport time seen of intents, 0 if none
  * @param eventClock the last Lamport time of a user event that was delivered, 0 if none
  * @param queryClock the last Lamport time of a query that was delivered, 0 if none
@@ -16,7 +16,7 @@ import java.util.List;
  */
 public record SnapshotContent(
         List<Known> alive, long clock, long eventClock, long queryClock, long ignored, boolean torn) {
-    /** Nothing: what a new node begins with. */
+    /** The content of a new file. */
     public static final SnapshotContent NOTHING = new SnapshotContent(List.of(), 0, 0, 0, 0, false);
 
     /** Copies the list. */

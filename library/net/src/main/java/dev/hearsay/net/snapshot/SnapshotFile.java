@@ -22,19 +22,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A snapshot file that a node keeps up to date while it runs. Changes are handed over and written by a thread of its own, at
- * most every {@value SnapshotWriter#FLUSH_MILLIS} ms, as in Serf; what happens in between is lost in a crash.
+ * A snapshot file that a node keeps up to date. A thread of its own writes the changes at most every
+ * {@value SnapshotWriter#FLUSH_MILLIS} ms, as in Serf. A crash loses the changes since then.
  *
- * <p>A disk that is full or broken stops nothing: it is logged, counted, and tried again every
- * {@value SnapshotWriter#RETRY_MILLIS} ms; then the file is written anew from what is known. While the disk does not answer at
- * all, changes of at most {@value SnapshotReader#MAX_NAMES} members wait for it, and those of further ones are lost.
+ * <p>A full or broken disk does not stop the node. The failure is logged and counted, and every
+ * {@value SnapshotWriter#RETRY_MILLIS} ms the writer tries to rewrite the file. While the disk hangs, the changes of at
+ * most {@value SnapshotReader#MAX_NAMES} members wait, and further ones are lost.
  *
- * <p>Thread-safe; only {@link #open} waits for the disk.
+ * <p>Thread-safe. Only {@link #open} waits for the disk.
  */
 public final class SnapshotFile {
     private static final Logger log = LoggerFactory.getLogger(SnapshotFile.class);
 
-    /** So many damaged lines are logged one by one. */
+    /** How many damaged lines are logged one by one. */
     private static final int LOGGED_LINES = 10;
 
     private final SnapshotContent remembered;
@@ -61,7 +61,7 @@ public final class SnapshotFile {
         this.writer = new SnapshotWriter(file, remembered, open);
     }
 
-    /** What changed since the writer asked last, the clocks as they are, and whether this is the last that it hears. */
+    /** The changes since the last batch, the present clocks, and whether this batch is the last. */
     record Batch(
             Map<String, Optional<Address>> changes,
             long clock,
@@ -71,9 +71,9 @@ public final class SnapshotFile {
             boolean last) {}
 
     /**
-     * Reads the file, or makes an empty one if there is none, and from then on keeps it.
+     * Reads the file, or makes an empty one, and starts its writer.
      *
-     * @param rejoinAfterLeave whether what stands above a {@code leave} counts all the same, and is kept after the next one
+     * @param rejoinAfterLeave whether the members above a {@code leave} line still count
      * @param threads makes the thread that writes
      * @throws HearsayException if it cannot be read or written, or is another program's
      */
@@ -133,7 +133,7 @@ public final class SnapshotFile {
         }
     }
 
-    /** The wrong name in a setting must not cost another program its file. */
+    /** Refuses another program's file, which a wrong setting must not destroy. */
     private static void requireSnapshot(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             if (!SnapshotReader.isSnapshot(in)) {
@@ -146,32 +146,32 @@ public final class SnapshotFile {
         }
     }
 
-    /** What nobody understands may still be of value to somebody. */
+    /** Keeps a copy of a damaged file, which may still be of use to a person. */
     private static void keep(Path file, SnapshotLog disk) {
         try {
-            log.warn("snapshot file {}: is written anew; as it was, it is kept as {}", file, disk.keep());
+            log.warn("snapshot file {}: is rewritten. The damaged file is kept as {}", file, disk.keep());
         } catch (IOException e) {
-            log.warn("snapshot file {}: is written anew; as it was, it could not be kept: {}", file, reason(e));
+            log.warn("snapshot file {}: is rewritten. The damaged file could not be kept: {}", file, reason(e));
         }
     }
 
-    /** What the file said when it was opened. */
+    /** Returns the content at the time of opening. */
     public SnapshotContent remembered() {
         return remembered;
     }
 
-    /** A member has come, or come back. */
+    /** Records that a member has joined or come back. */
     public void alive(String name, Address address) {
         change(name, Optional.of(address));
     }
 
-    /** A member has failed or left. */
+    /** Records that a member has failed or left. */
     public void notAlive(String name) {
         change(name, Optional.empty());
     }
 
     /**
-     * The Lamport times up to which all has been seen. Only what is later than before is written.
+     * Records the Lamport times that the node has seen. Only later times are written.
      *
      * @param clockNow of intents
      * @param eventClockNow of the last user event that was delivered
@@ -189,7 +189,10 @@ public final class SnapshotFile {
         }
     }
 
-    /** This node leaves: it is written at once, and nothing after it. The next start rejoins only if told to. */
+    /**
+     * Records at once that this node leaves, and nothing after it. The next start rejoins only with
+     * {@code rejoinAfterLeave}.
+     */
     public void leave() {
         synchronized (lock) {
             left = true;
@@ -198,7 +201,7 @@ public final class SnapshotFile {
     }
 
     /**
-     * Writes what is still to be written and ends.
+     * Writes the remaining changes, and ends the writer.
      *
      * @return completes, never with a failure, when the file is on the disk, or the disk has refused it
      */
@@ -210,17 +213,17 @@ public final class SnapshotFile {
         return writer.ended();
     }
 
-    /** How often the disk refused what should have been written. */
+    /** Returns how many writes have failed. */
     public long writeFailures() {
         return writer.failures();
     }
 
-    /** How often the file was written anew. */
+    /** Returns how often the file was rewritten. */
     public long compactions() {
         return writer.compactions();
     }
 
-    /** How many changes were not written: their names break a line or are too long, or too many waited. */
+    /** Returns how many changes were left out, because a name does not fit into a line or too many waited. */
     public long notRecorded() {
         return notRecorded.get();
     }
@@ -240,7 +243,7 @@ public final class SnapshotFile {
         }
     }
 
-    /** Of a name with a line break, what follows would be taken for a line of its own: any member could write "leave". */
+    /** Returns whether a name is safe to write. With a line break in its name, any member could write "leave". */
     private static boolean fitsLine(String name) {
         return !name.isEmpty()
                 && name.indexOf('\n') < 0

@@ -15,8 +15,8 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file itself: lines are appended, and when it has become too long it is written anew beside the old one and takes its
- * place, so that at every moment there is one whole file. Where nothing can take its place, it is overwritten. Belongs to one thread.
+ * The snapshot's file on disk. Lines are appended. When it has grown too long, a compact copy replaces it, so there is
+ * one whole file at every moment. A file that cannot be replaced is overwritten. Belongs to one thread.
  */
 final class SnapshotLog implements AutoCloseable {
     /** Below this size in bytes it is never written anew (Serf's {@code SnapshotSizeLimit}). */
@@ -43,7 +43,7 @@ final class SnapshotLog implements AutoCloseable {
     SnapshotLog(Path path) throws IOException {
         boolean there = Files.exists(path);
         channel = open(path);
-        // What takes its place must not replace a symbolic link.
+        // A compact copy must replace a symbolic link's target, and not the link.
         file = path.toRealPath();
         next = file.resolveSibling(file.getFileName() + ".compact");
         size = channel.size();
@@ -52,7 +52,7 @@ final class SnapshotLog implements AutoCloseable {
         }
     }
 
-    /** Whether it is so long that it should be written anew, with so many members in it. */
+    /** Returns whether the file should be rewritten, given the number of members in it. */
     boolean tooLong(int names) {
         long useful = Math.max(BYTES_PER_NAME * names, compacted);
         return size > Math.max(MIN_COMPACT_BYTES, SLACK * useful);
@@ -154,7 +154,7 @@ final class SnapshotLog implements AutoCloseable {
             try {
                 channel.close();
             } catch (IOException e) {
-                // What was in it stands in another file, or was not wanted.
+                // Its content is in another file, or was not wanted.
             }
         }
     }

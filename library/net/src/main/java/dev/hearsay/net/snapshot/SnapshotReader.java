@@ -87,8 +87,8 @@ final class SnapshotReader {
     }
 
     /**
-     * Whether this is a snapshot, however damaged, and not another program's file: it has a line that a snapshot has, or nothing but zeros,
-     * which a power cut leaves.
+     * Returns whether this is a snapshot, however damaged, and not another program's file. It is if it has a snapshot's
+     * line, or only zeros, as a power cut leaves them.
      *
      * @throws IOException if the stream does
      */
@@ -112,7 +112,7 @@ final class SnapshotReader {
                     if (length < MAX_LINE_BYTES) {
                         line[length] = buffer[i];
                     }
-                    // One more than there is room for says that it is too long.
+                    // One byte beyond the limit shows that the line is too long.
                     length = Math.min(length + 1, MAX_LINE_BYTES + 1);
                 }
             }
@@ -183,7 +183,7 @@ final class SnapshotReader {
                 return time;
             }
         } catch (NumberFormatException e) {
-            // Said below.
+            // Reported below.
         }
         ignore("has no Lamport time: " + excerpt(digits));
         return before;
@@ -216,7 +216,7 @@ final class SnapshotReader {
         onIgnored.accept(why, number);
     }
 
-    /** For a log: short, and without what a terminal would take for commands. */
+    /** Returns a short piece for the log, without terminal control characters. */
     private static String excerpt(String text) {
         StringBuilder shown = new StringBuilder("'");
         for (int i = 0; i < Math.min(text.length(), 60); i++) {

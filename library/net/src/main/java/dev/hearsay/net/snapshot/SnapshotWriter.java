@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes what a {@link SnapshotFile} hands over, and knows what the file should say. One thread runs it. */
+/** Writes the batches of a {@link SnapshotFile}, and knows what the file should contain. Runs on one thread. */
 final class SnapshotWriter {
     /** Least time between two writes (Serf's {@code flushInterval} and {@code clockUpdateInterval}). */
     static final long FLUSH_MILLIS = 500;
@@ -31,7 +31,7 @@ final class SnapshotWriter {
     private long eventClock;
     private long queryClock;
     private boolean left;
-    /** Whether the file does not say all that is known, or has lines that nobody understands. */
+    /** Whether the file lacks changes or has damaged lines, and so must be rewritten. */
     private boolean behind;
 
     private boolean failing;
@@ -51,7 +51,7 @@ final class SnapshotWriter {
         this.behind = remembered.torn() || remembered.ignored() > 0;
     }
 
-    /** Where the writer takes from; waits until it is due, or there is nothing to write. */
+    /** Gives the writer its next batch, and blocks until one is due. */
     interface Source {
         Batch take(long due, boolean behind) throws InterruptedException;
     }
@@ -119,7 +119,7 @@ final class SnapshotWriter {
         }
     }
 
-    /** Takes the changes over; returns the lines that tell of them. */
+    /** Applies the changes, and returns their lines. */
     private String apply(Batch batch) {
         StringBuilder lines = new StringBuilder();
         batch.changes().forEach((name, address) -> lines.append(apply(name, address)));
@@ -143,8 +143,8 @@ final class SnapshotWriter {
     }
 
     /**
-     * Nothing if the file says so already: at a start every member comes anew. Where there are too many, the one that was heard
-     * of longest ago goes; it is mostly one of an earlier life that never came back.
+     * Returns the line for one change, or nothing if the file has it already. At the limit, the member that was heard
+     * of longest ago is dropped.
      */
     private String apply(String name, Optional<Address> address) {
         Address before = alive.remove(name);

@@ -1,6 +1,6 @@
 /**
- * The file in which a node remembers whom it knew and how far its clocks had come, so that after a restart it finds its
- * cluster and hears nothing twice. The format is that of Serf's snapshots: each can start from the other's file.
+ * The file in which a node remembers members and clocks, so that after a restart it finds its cluster and hears nothing
+ * twice. It has the format of Serf's snapshots, so each program can start from the other's file.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

@@ -16,10 +16,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sees to it that a full disk takes deletions, which need space, too, before they give some back: a file beside the store holds it for them.
- * While it is lent, nothing but deletions is written; it is taken back as soon as the disk has room.
+ * Lets a full disk take deletions, which need space before they free any. A file beside the store reserves that space.
+ * While the reserve is in use, only deletions are written. It is restored as soon as the disk has room.
  */
 final class DeletionReserve implements EntryStore {
+
+    /** A guess at the room that a few batches of deletions need. */
     static final int BYTES = 1 << 20;
 
     /** Few enough to fit, even if each stands in another page. */
@@ -98,7 +100,7 @@ final class DeletionReserve implements EntryStore {
         }
     }
 
-    /** As many as the disk takes: each may need as much space as the page that it stands in. */
+    /** Writes as many deletions as the disk takes. Each may need the space of a whole page. */
     private void writeSome(
             List<EntryId> deletions, Map<EntryId, Optional<Entry>> changes, Marks marks, Set<EntryId> kept) {
         Map<EntryId, Optional<Entry>> some = new LinkedHashMap<>();

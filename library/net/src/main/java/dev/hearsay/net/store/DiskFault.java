@@ -13,13 +13,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why the system did not read or write a file, in its own words. That is no damage: the file may be as good as ever. The library wraps such
- * exceptions in its own, with messages that name a channel of Java.
+ * Tells a fault of the disk from damage to the file, which may be intact. MVStore wraps the system's exceptions in its
+ * own, whose messages name only a Java channel.
  */
 final class DiskFault {
     private DiskFault() {}
 
-    /** What the system said, if it is the cause; null if it is not, as when something is missing at the end of a file. */
+    /** Returns the system's message if the system is the cause. Returns null otherwise, as for a truncated file. */
     static @Nullable String of(Throwable e) {
         String found = null;
         for (Throwable each = e; each != null; each = each.getCause()) {
@@ -32,13 +32,13 @@ final class DiskFault {
         return found;
     }
 
-    /** What the system said, or else the message. */
+    /** Returns the system's message, or else the exception's. */
     static String describe(Throwable e) {
         String fault = of(e);
         return fault == null ? String.valueOf(e.getMessage()) : fault;
     }
 
-    /** Why the file cannot be read from its beginning to its end; null if it can. The library takes some failures for damage. */
+    /** Returns why the file cannot be read to its end, or null if it can. MVStore takes some such failures for damage. */
     static @Nullable String reading(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             in.transferTo(OutputStream.nullOutputStream());

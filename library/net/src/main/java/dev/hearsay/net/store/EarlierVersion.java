@@ -12,11 +12,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * After a power cut the newest version of a file may lack pages that the disk had not got yet. What was there when it was last asked to have
- * everything is still whole: {@link MvStoreFile} writes nothing over it, and says with each version which one that is.
+ * Recovers a store after a power cut, when its newest version may lack pages. The last synced version is still whole:
+ * {@link MvStoreFile} never overwrites it, and notes its number in each later version.
  */
 final class EarlierVersion {
-    /** How many versions are looked at until one says so. */
+    /** How many versions are searched for that note. */
     private static final int MAX_STEPS = 100;
 
     private static final Logger log = LoggerFactory.getLogger(EarlierVersion.class);
@@ -24,7 +24,7 @@ final class EarlierVersion {
     private EarlierVersion() {}
 
     /**
-     * What earlier versions have; nothing if none can be read.
+     * Returns the entries of earlier versions; none if no version can be read.
      *
      * @param scratch a file that is made for it, and deleted
      */
@@ -59,7 +59,7 @@ final class EarlierVersion {
         }
     }
 
-    /** Goes back to that version; returns which one the disk had then, or -1 if that cannot be read. */
+    /** Goes back to a version. Returns the synced version that it names, or -1 if that cannot be read. */
     private static long onDisk(MVStore store, long version) {
         try {
             goBack(store, version);
@@ -70,7 +70,10 @@ final class EarlierVersion {
         }
     }
 
-    /** With assertions, H2 ends this by asking whether anything is unsaved. In a copy that is only read, that does not matter. */
+    /**
+     * Goes back to a version. With assertions on, H2 then complains of unsaved changes, which do not matter in a
+     * scratch copy.
+     */
     private static void goBack(MVStore store, long version) {
         try {
             store.rollbackTo(version);

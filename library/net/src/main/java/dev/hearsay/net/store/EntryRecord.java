@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
- * An entry as a record of the file: its id is the key, the rest the value, with the writer's hash over both. Numbers stand with their highest
- * byte first; texts and bytes have their length in front.
+ * An entry as a record of the file: its id is the key, and the rest is the value, with the writer's hash over both.
+ * Numbers are big-endian. Texts and bytes have their length in front.
  */
 final class EntryRecord {
     private static final int SHORT_MASK = 0xFFFF;

@@ -9,17 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Something that keeps entries. Used by one thread at a time. */
+/** Stores entries. Used by one thread at a time. */
 interface EntryStore {
     /**
-     * What was kept.
+     * The content of a store.
      *
-     * @param entries all that are as their writers made them
-     * @param marks beside them
-     * @param damaged how many records could not be read, or are not as they were written
+     * @param entries the intact ones
+     * @param marks what is stored beside them
+     * @param damaged how many records are unreadable or altered
      */
     record Kept(List<Entry> entries, Marks marks, long damaged) {
-        /** The same, and of each entry the last of all these versions. */
+        /** Returns a copy with further entries. Of two with one id, the later stays. */
         Kept with(List<Entry> others) {
             Map<EntryId, Entry> last = new LinkedHashMap<>();
             for (List<Entry> some : List.of(entries, others)) {
@@ -28,16 +28,16 @@ interface EntryStore {
             return new Kept(List.copyOf(last.values()), marks, damaged);
         }
 
-        /** The same without the entries. */
+        /** Returns a copy without the entries. */
         Kept withoutEntries() {
             return new Kept(List.of(), marks, damaged);
         }
     }
 
     /**
-     * What is kept beside the entries.
+     * What is stored beside the entries.
      *
-     * @param replicas the processes of this node that wrote what perhaps nobody else has
+     * @param replicas the processes of this node whose writes may exist nowhere else
      * @param synced the stamp up to which another member had everything; 0 if that is not known
      */
     record Marks(Set<Long> replicas, long synced) {
@@ -52,23 +52,23 @@ interface EntryStore {
     Kept read();
 
     /**
-     * Keeps all of it or nothing: when this returns, it survives the end of the process.
+     * Writes all changes or none. When this returns, they survive the end of the process.
      *
-     * @param changes by id; nothing for what is to be dropped
-     * @throws IOException if nothing was kept, or what {@link PartlyKept} says; the next call tries anew
+     * @param changes by id; empty for an entry to drop
+     * @throws IOException if nothing was written, or only what {@link PartlyKept} names. The next call tries again
      */
     void write(Map<EntryId, Optional<Entry>> changes, Marks marks) throws IOException;
 
     /**
-     * Has the disk take everything, and makes the file smaller, for a moment; called between writes.
+     * Syncs the file, and does a short step of shrinking it. Called between writes.
      *
      * @return whether there is more to do
      */
     boolean tidy();
 
-    /** How long the file is, in bytes. */
+    /** Returns the file's length in bytes. */
     long bytes();
 
-    /** Ends. What was written stays. */
+    /** Closes the store. */
     void close();
 }

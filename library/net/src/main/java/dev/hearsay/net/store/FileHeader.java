@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.h2.mvstore.FileStore;
 
 /**
- * The first line of a file of MVStore, which names a version that has been in it. The library goes back to an earlier one when the end of the
- * file is missing, without a word; comparing tells.
+ * The first line of an MVStore file, which names a version that the file has had. If the end of the file is missing,
+ * MVStore silently goes back to an earlier version. Comparing the two reveals that.
  */
 final class FileHeader {
     private static final int HEADER_BYTES = 4096;
@@ -22,8 +22,8 @@ final class FileHeader {
     private FileHeader() {}
 
     /**
-     * Whether the file is another program's: it has something in it, and neither the header nor its copy in the second block begins like one.
-     * A power cut may leave zeros.
+     * Returns whether the file is another program's: it has content, and neither the header nor its copy in the second
+     * block looks like MVStore's. Zeros do not count, because a power cut may leave them.
      */
     static boolean foreign(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
@@ -38,8 +38,8 @@ final class FileHeader {
     }
 
     /**
-     * The version, or -1 if there is no sound header. Reads through the channel of the library: closing one of our own would take the lock
-     * away that a node of this process may have on the file.
+     * Returns the version, or -1 without a valid header. It reads through MVStore's channel, because closing one of our
+     * own would release this process's lock on the file.
      */
     static long version(FileStore<?> file) {
         int length = (int) Math.min(HEADER_BYTES, file.size());

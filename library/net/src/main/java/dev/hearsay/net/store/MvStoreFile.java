@@ -46,10 +46,10 @@ final class MvStoreFile implements EntryStore {
     /** 1 if there are entries. The library takes a map whose root it cannot find for an empty one. */
     private static final String FILLED_MARK = "filled";
 
-    /** The version that the disk was last asked to have. */
+    /** The last version that was synced. */
     static final String ON_DISK_MARK = "disk";
 
-    /** Pages that are read again are few: all entries are in memory anyway. */
+    /** Few pages are read twice, because all entries are in memory anyway. */
     private static final int CACHE_MEGABYTES = 4;
 
     /** When less than this share of the file, in percent, is in use, it is rewritten piece by piece. */
@@ -57,10 +57,10 @@ final class MvStoreFile implements EntryStore {
 
     private static final int REWRITE_BYTES = 4 << 20;
 
-    /** A file of that length is never too long. */
+    /** A file up to this length is never compacted. */
     private static final long SMALL_BYTES = 256 << 10;
 
-    /** How much the file may grow before the disk is asked to have it, so that what was replaced can be written over. */
+    /** How much the file may grow before it is synced, so that replaced pages can be reused. */
     private static final long UNSYNCED_BYTES = 32 << 20;
 
     private final Path file;
@@ -70,7 +70,7 @@ final class MvStoreFile implements EntryStore {
     private @Nullable MVStore store;
     private MVMap<byte[], byte[]> entries;
     private @Nullable MVMap<String, String> marks;
-    /** Since when nothing is written over that was replaced. */
+    /** Keeps MVStore from overwriting the pages of the last synced version. */
     private MVStore.@Nullable TxCounter held;
 
     private long versionOnDisk;
@@ -120,14 +120,14 @@ final class MvStoreFile implements EntryStore {
             throw new HearsayException("cannot write the state store " + file + ": this user may only read it", null);
         }
         opened.setVersionsToKeep(0);
-        // Not the time decides when space is written over, but what the disk has: see onDisk().
+        // Space is reused after a sync, and not after some time: see onDisk().
         opened.setRetentionTime(0);
         store = opened;
         held = null;
         return opened;
     }
 
-    /** The library is widely used, for databases, too. */
+    /** Refuses the file of another program that uses MVStore, such as a database. */
     private void requireOwn(MVStore opened) {
         // The table of contents is compressed and has no checksum: one flipped bit can change every name in it.
         if (!opened.getMapNames().isEmpty()
@@ -136,7 +136,7 @@ final class MvStoreFile implements EntryStore {
         }
     }
 
-    /** Whether the text has the name of our entries, but for one letter at most. */
+    /** Returns whether the text has the name of our map, with at most one letter changed. */
     private static boolean namesOwnMap(String text) {
         return IntStream.rangeClosed(0, text.length() - ENTRIES.length())
                 .anyMatch(at -> IntStream.range(0, ENTRIES.length())
@@ -145,7 +145,7 @@ final class MvStoreFile implements EntryStore {
                         <= 1);
     }
 
-    /** Another program's file is neither written to nor moved away. */
+    /** Returns the refusal of another program's file, which is neither written nor moved. */
     static HearsayException foreign(Path file) {
         return new HearsayException(
                 file
@@ -174,7 +174,7 @@ final class MvStoreFile implements EntryStore {
         try {
             return marks(opened);
         } catch (RuntimeException e) {
-            // The entries are worth more: they are written anew, and then the marks.
+            // The entries matter more. They are rewritten, and then the marks.
             marksDamaged = true;
             return null;
         }
@@ -196,7 +196,7 @@ final class MvStoreFile implements EntryStore {
         return numbers.hasNext() ? numbers.next() : 0;
     }
 
-    /** Marks are numbers in hexadecimal, with commas between. */
+    /** Reads a mark: hexadecimal numbers, separated by commas. */
     private Set<Long> numbers(String mark) {
         Set<Long> numbers = new LinkedHashSet<>();
         @Nullable String text = "";
@@ -272,8 +272,8 @@ final class MvStoreFile implements EntryStore {
     }
 
     /**
-     * Returns when the disk has everything. Only then may the library write over what was replaced until now: after a power cut the disk may
-     * have any part of what came later, and then all of this version must still be there.
+     * Syncs the file, and only then lets MVStore overwrite replaced pages. After a power cut the disk may have any part
+     * of later writes, so this version must stay whole.
      */
     private void onDisk(MVStore open) {
         open.sync();
@@ -294,7 +294,7 @@ final class MvStoreFile implements EntryStore {
         return opened;
     }
 
-    /** What was begun is forgotten: the file is as it was after the last commit. */
+    /** Discards the changes since the last commit. */
     void abandon() {
         MVStore open = store;
         store = null;
@@ -325,9 +325,10 @@ final class MvStoreFile implements EntryStore {
     }
 
     /**
-     * Gives back space that is not used, after {@link #onDisk}. The library itself does so only when it writes, and only at the end of the file.
+     * Frees unused space, after {@link #onDisk}. MVStore itself does so only when it writes, and only at the end of the
+     * file.
      *
-     * @return whether there was some to give back
+     * @return whether there was any to free
      */
     private boolean shrink(MVStore open) {
         if (bytes() <= SMALL_BYTES || !sparse(open.getFileStore())) {
@@ -376,12 +377,12 @@ final class MvStoreFile implements EntryStore {
         }
     }
 
-    /** Whether the file could not be opened because somebody else has it. */
+    /** Returns whether the file could not be opened because somebody else has it. */
     static boolean inUse(Throwable e) {
         return e instanceof MVStoreException known && known.getErrorCode() == DataUtils.ERROR_FILE_LOCKED;
     }
 
-    /** Whether the file is in a format of a later version of the library. */
+    /** Returns whether the file is in a format of a later version of the library. */
     static boolean newer(Throwable e) {
         return e instanceof MVStoreException known && known.getErrorCode() == DataUtils.ERROR_UNSUPPORTED_FORMAT;
     }

@@ -11,11 +11,11 @@ import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVMap;
 
 /**
- * Reads all records and believes nothing: the library checks the places of pages, not their content. First along the tree; if that is not
- * sound, then place by place, so that only what stood in a damaged page is lost.
+ * Reads and verifies all records, because MVStore checks the positions of pages and not their content. It walks the
+ * tree first. If that is damaged, it reads by index, so that only the records of damaged pages are lost.
  */
 final class RecordReader {
-    /** Of a compressed one, about. */
+    /** About the smallest size of a compressed record. */
     private static final int LEAST_RECORD_BYTES = 8;
 
     private final MVMap<byte[], byte[]> map;
@@ -24,16 +24,16 @@ final class RecordReader {
     private long damaged;
     private String reason = "";
 
-    /** @param fileBytes how long the file is: how many records there are said to be may be damaged, too */
+    /** @param fileBytes the file's length, which bounds the number of records even if their count is damaged */
     RecordReader(MVMap<byte[], byte[]> map, long fileBytes) {
         this.map = map;
         this.most = fileBytes / LEAST_RECORD_BYTES;
     }
 
     /**
-     * All entries that are as their writers made them.
+     * Returns all intact entries.
      *
-     * @throws IllegalStateException if the disk does not give all of it, whatever it has
+     * @throws IllegalStateException if the disk fails to deliver the file
      */
     List<Entry> all() {
         if (!alongTheTree()) {
@@ -42,12 +42,12 @@ final class RecordReader {
         return new ArrayList<>(found.values());
     }
 
-    /** How many records were not sound; more than none if the tree is not. */
+    /** Returns the number of damaged records; at least one if the tree is damaged. */
     long damaged() {
         return damaged;
     }
 
-    /** What was wrong with the first of them. */
+    /** Returns what was wrong with the first damaged record. */
     String reason() {
         return reason;
     }
@@ -72,7 +72,7 @@ final class RecordReader {
             }
             return seen == map.sizeAsLong();
         } catch (RuntimeException | AssertionError e) {
-            // Whatever the library stumbles over in a page that is not what it was.
+            // MVStore may throw anything for a damaged page.
             note(e);
             return false;
         }

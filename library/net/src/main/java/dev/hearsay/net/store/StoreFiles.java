@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens files, and puts aside what cannot be opened. */
+/** Opens state stores, and moves damaged ones aside. */
 final class StoreFiles {
     private static final Logger log = LoggerFactory.getLogger(StoreFiles.class);
     private static final DateTimeFormatter TIME =
@@ -34,10 +34,11 @@ final class StoreFiles {
     record Opened(EntryStore store, Kept kept) {}
 
     /**
-     * Opens and reads the file, or makes it. One whose content is damaged is moved aside, and another with what is sound takes its place.
-     * Whatever else is in the way, the file stays as it is.
+     * Opens and reads the file, or makes it. A damaged file is moved aside, and replaced by one with its intact
+     * entries. Any other failure leaves the file as it is.
      *
-     * @throws HearsayException if it is in use, may not or cannot be read or written, or is another program's or a newer version's
+     * @throws HearsayException if it is in use, may not or cannot be read or written, or is another program's or a
+     *     newer version's
      */
     static Opened open(Path file, boolean sync) {
         checkAccess(file);
@@ -72,7 +73,7 @@ final class StoreFiles {
         }
     }
 
-    /** Throws unless it is the content of the file that is in the way. */
+    /** Throws unless the failure is due to damaged content. */
     private static void requireDamage(Path file, boolean there, Throwable e) {
         if (MvStoreFile.inUse(e)) {
             throw new HearsayException("the state store " + file + " is in use: each node needs a file of its own", e);
@@ -109,16 +110,16 @@ final class StoreFiles {
                 e);
     }
 
-    /** Half a header of a file that could not be made would be taken for a damaged one. */
+    /** Deletes a file that could not be made. Half a header would look like damage at the next start. */
     private static void discard(Path file) {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            log.warn("state store {}: what was begun could not be deleted: {}", file, DiskFault.describe(e));
+            log.warn("state store {}: the incomplete new file could not be deleted: {}", file, DiskFault.describe(e));
         }
     }
 
-    /** Where a page is damaged nothing can be written either: what is sound goes to a new file, which then takes the place of the old one. */
+    /** Copies the intact entries to a new file, which replaces the old one. A damaged page cannot be written either. */
     private static Opened writeAnew(Path file, boolean sync, Kept damaged) {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
@@ -138,7 +139,7 @@ final class StoreFiles {
                         file,
                         aside);
             } else {
-                log.warn("state store {}: is written anew; as it was, it is kept as {}", file, aside);
+                log.warn("state store {}: is rewritten. The damaged file is kept as {}", file, aside);
             }
             AtomicFile.rename(fresh, file);
             return new Opened(new MvStoreFile(file, sync), kept);
@@ -165,7 +166,10 @@ final class StoreFiles {
         }
     }
 
-    /** Gives it another name. Until the new file takes its place it has both, so that a crash in between does not leave this node without one. */
+    /**
+     * Gives the file a second name. It keeps the first until it is replaced, so a crash in between leaves the node a
+     * store.
+     */
     private static Path keepAside(Path file) {
         Path aside = file.resolveSibling(file.getFileName() + ".damaged-" + TIME.format(Instant.now()));
         try {

@@ -26,30 +26,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what changes, with a thread of its own: whatever came while it wrote is its next batch. If somebody waits, it writes at once; others'
- * changes wait for up to {@value #PACE_MILLIS} ms, so that a steady stream of them costs ten writes a second.
+ * Writes a node's changes to its store, on a thread of its own. All that arrives during one write is the next batch. If
+ * a caller waits, the batch is written at once. Changes from other members wait for up to {@value #PACE_MILLIS} ms, so
+ * a steady stream of them costs ten writes a second.
  *
- * <p>Of one id only the last change waits, so there are never more than there are entries; and no more than {@value #MAX_WAITING} own writes
- * wait. A disk that refuses is tried again each {@value #RETRY_MILLIS} ms, with all that is to be written by then.
+ * <p>Only the last change of each id waits, and at most {@value #MAX_WAITING} own writes. After a failure, the writer
+ * tries again every {@value #RETRY_MILLIS} ms, with all that has changed by then.
  *
- * <p>Any thread; only {@link #open} waits for the disk.
+ * <p>Any thread. Only {@link #open} waits for the disk.
  */
 public final class StoreWriter implements StateStore {
     /** How many own writes may wait to be kept. */
     public static final int MAX_WAITING = 65_536;
 
+    /** How long the changes of other members gather before a write. A guess, like the next. */
     static final long PACE_MILLIS = 100;
+
     static final long RETRY_MILLIS = 1_000;
 
     /** How long the mark of what others have may be out of date while nothing else is written. */
     private static final long MARK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** After a write the disk is asked to have everything, and the file looked at, whether it has become too long, within that time. */
+    /** How soon after a write the file is synced, and compacted if it has grown too long. */
     static final long TIDY_MILLIS = 5_000;
 
     private static final long FOR_EVER = Long.MAX_VALUE;
 
-    /** One line in the log for so many attempts. */
+    /** How many failed attempts share one line in the log. */
     private static final int LINE_EACH = 60;
 
     private static final Logger log = LoggerFactory.getLogger(StoreWriter.class);
@@ -64,7 +67,7 @@ public final class StoreWriter implements StateStore {
 
     private Map<EntryId, Optional<Entry>> pending = new LinkedHashMap<>();
     private List<Consumer<@Nullable IOException>> waiting = new ArrayList<>();
-    /** Of the pending ones those that the disk has refused before: who waited for them has heard so. */
+    /** The pending changes whose write has failed before. Their callers have been told. */
     private final Set<EntryId> refused = new HashSet<>();
 
     private Set<Long> replicas = Set.of();
@@ -73,7 +76,7 @@ public final class StoreWriter implements StateStore {
     private long markedAt = System.nanoTime();
     private boolean closing;
 
-    /** Why nothing is written any more. */
+    /** Why the writer has ended; null while it runs. */
     private @Nullable IOException over;
 
     /** On the writing thread. */
@@ -99,7 +102,7 @@ public final class StoreWriter implements StateStore {
     }
 
     /**
-     * Opens a file, reads it, and from then on keeps what it is given. A file that is damaged as a whole is moved aside.
+     * Opens and reads a file, and starts its writer. A file that is damaged as a whole is moved aside.
      *
      * @param sync whether each batch waits for the disk
      * @param threads makes the thread that writes
@@ -119,7 +122,6 @@ public final class StoreWriter implements StateStore {
         thread.start();
     }
 
-    /** The entries that were kept; only once, as they need not stay in memory twice. */
     @Override
     public List<Entry> takeEntries() {
         List<Entry> entries = kept.entries();
@@ -127,19 +129,16 @@ public final class StoreWriter implements StateStore {
         return entries;
     }
 
-    /** The processes of this node that wrote some of them, as far as perhaps nobody else has those. */
     @Override
     public Set<Long> writtenBy() {
         return kept.marks().replicas();
     }
 
-    /** The stamp up to which another member had everything; 0 if that is not known. */
     @Override
     public long synced() {
         return kept.marks().synced();
     }
 
-    /** Who writes from now on, and who has written what perhaps nobody else has. */
     @Override
     public void begin(Set<Long> writers) {
         synchronized (lock) {
@@ -147,11 +146,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /**
-     * Refuses an own write that would have to wait behind too many.
-     *
-     * @throws StoreOverrun then
-     */
+    /** Throws {@link StoreOverrun} if too many own writes wait already. */
     @Override
     public void admit() {
         synchronized (lock) {
@@ -162,7 +157,6 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** Something has changed: keeps it soon. */
     @Override
     public void changed(EntryId id, @Nullable Entry after) {
         synchronized (lock) {
@@ -176,7 +170,6 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** Another member had everything up to that stamp. */
     @Override
     public void synced(long stamp) {
         synchronized (lock) {
@@ -188,7 +181,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** Calls, on the writing thread, when all that has changed until now is kept, or with what the disk says against it. */
+    /** Calls back on the writing thread. */
     @Override
     public void whenKept(Consumer<@Nullable IOException> done) {
         IOException why;
@@ -204,7 +197,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** Writes what is still to be written, and ends; completes without a failure when it has, or the disk has refused it. */
+    /** Writes the remaining changes and ends. Completes normally even if the disk refuses them. */
     @Override
     public CompletableFuture<Void> close() {
         synchronized (lock) {
@@ -214,7 +207,6 @@ public final class StoreWriter implements StateStore {
         return ended;
     }
 
-    /** Figures, by name. */
     @Override
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
@@ -251,7 +243,7 @@ public final class StoreWriter implements StateStore {
             Thread.currentThread().interrupt();
             end(new IOException("the thread that writes the state store " + name + " was interrupted", e));
         } catch (RuntimeException | Error e) {
-            log.error("state store {}: nothing is kept any more, its thread has failed", name, e);
+            log.error("state store {}: its writer has failed, and no further change is saved", name, e);
             end(new IOException("the thread that writes the state store " + name + " has failed", e));
         } finally {
             store.close();
@@ -259,7 +251,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** Nothing is written any more: nobody waits for it either. */
+    /** Ends the writer, and fails all that wait for it. */
     private void end(IOException why) {
         List<Consumer<@Nullable IOException>> left;
         int lost;
@@ -295,7 +287,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** For how long there is nothing to do yet, in nanoseconds. */
+    /** Returns the nanoseconds until there is something to do. */
     private long left(long since) {
         if (closing || !waiting.isEmpty()) {
             return 0;
@@ -360,7 +352,7 @@ public final class StoreWriter implements StateStore {
         }
     }
 
-    /** What was not kept is to be kept still, unless something newer has come. */
+    /** Queues a failed batch again, except for the entries that have changed since. */
     private void retry(Batch batch, IOException failure) throws InterruptedException {
         failures.incrementAndGet();
         lastFailure = String.valueOf(failure.getMessage());

@@ -1,6 +1,6 @@
 /**
- * The file in which a node keeps the shared state beyond its process. What happens in the node's loop is handed over and written by a thread
- * of its own, in batches; {@link dev.hearsay.net.store.EntryStore} is what it needs of a file.
+ * The file that keeps a node's shared state across restarts. {@link dev.hearsay.net.store.StoreWriter} writes the
+ * loop's changes in batches, on a thread of its own, to an {@link dev.hearsay.net.store.EntryStore}.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

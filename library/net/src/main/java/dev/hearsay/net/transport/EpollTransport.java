@@ -95,7 +95,7 @@ final class EpollTransport implements Transport {
         }
     }
 
-    /** The system's own words, from "bind(..) failed: Address already in use". */
+    /** Returns the system's own words, from "bind(..) failed: Address already in use". */
     private static String reason(Exception failure) {
         return String.valueOf(failure.getMessage()).replaceFirst(".*: ", "");
     }

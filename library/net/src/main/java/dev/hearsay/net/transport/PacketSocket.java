@@ -37,7 +37,7 @@ public interface PacketSocket {
     /** Sends what is queued. What the kernel does not take leaves when it has room. */
     void flush();
 
-    /** Bytes that are queued. */
+    /** Returns how many bytes are queued. */
     long unsentBytes();
 
     /** Closes it, and drops what is queued. */

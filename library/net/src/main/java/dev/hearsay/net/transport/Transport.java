@@ -15,13 +15,13 @@ import org.slf4j.LoggerFactory;
 
 /** One kind of event loop, and the sockets that fit it. */
 public interface Transport {
-    /** What we ask of the kernel for a burst of packets, both ways; it gives less if its own limit is lower. */
+    /** The size that we ask for both socket buffers, for bursts of packets. The kernel gives less if its limit is lower. */
     int SOCKET_BUFFER = 2 << 20;
 
     /** Connections that may wait in the kernel to be accepted. */
     int BACKLOG = 1024;
 
-    /** Epoll if it is on the class path and works here, otherwise NIO. */
+    /** Returns epoll if it is on the class path and works here, otherwise NIO. */
     static Transport best() {
         try {
             Class.forName("io.netty.channel.epoll.Epoll", false, Transport.class.getClassLoader());
@@ -47,10 +47,10 @@ public interface Transport {
     /** Makes that many event loops. */
     EventLoopGroup loops(int count, ThreadFactory threads);
 
-    /** The channel for outgoing TCP connections. */
+    /** Returns the channel for outgoing TCP connections. */
     Class<? extends SocketChannel> streamType();
 
-    /** The channel for UDP clients. */
+    /** Returns the channel for UDP clients. */
     Class<? extends DatagramChannel> datagramType();
 
     /**
@@ -62,6 +62,9 @@ public interface Transport {
     /** Binds a TCP socket that listens. */
     BoundSocket<Channel> bindTcp(InetSocketAddress address) throws IOException;
 
-    /** Whether a failure to connect, other than a timeout, means that nothing listens there. That is evidence against a member. */
+    /**
+     * Returns whether a failure to connect, other than a timeout, means that nothing listens there. That is evidence
+     * against a member.
+     */
     boolean refused(ConnectException failure);
 }

@@ -6,12 +6,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How an application is called.
+ * Where and how a node calls its application.
  *
- * @param executor where its listeners are
- * @param following where the functions run that it hangs on futures
- * @param failures what becomes of an exception that a listener throws
- * @param rejections what becomes of calls that the executor rejects
+ * @param executor runs listeners
+ * @param following runs functions chained to futures
+ * @param failures gets the exceptions of listeners
+ * @param rejections gets the calls that the executor rejects
  */
 public record Callbacks(Executor executor, Executor following, Failures failures, Rejections rejections) {
     /** For executors that reject tasks only when their node has ended. */
@@ -19,12 +19,12 @@ public record Callbacks(Executor executor, Executor following, Failures failures
         this(executor, following, failures, attempt -> false);
     }
 
-    /** Everything on one executor. */
+    /** Uses one executor for everything. */
     public Callbacks(Executor executor, Failures failures) {
         this(executor, executor, failures);
     }
 
-    /** What becomes of exceptions. */
+    /** Handles the exceptions of listeners. */
     @FunctionalInterface
     public interface Failures {
         /**
@@ -35,7 +35,7 @@ public record Callbacks(Executor executor, Executor following, Failures failures
         void failed(Object event, Throwable failure);
     }
 
-    /** What becomes of rejected calls. */
+    /** Handles rejected calls. */
     public interface Rejections {
         /** Runs the attempt later. Returns false if there is no later time, because the node has ended. */
         boolean retry(Runnable attempt);
@@ -44,27 +44,27 @@ public record Callbacks(Executor executor, Executor following, Failures failures
         default void dropped(int calls) {}
     }
 
-    /** Returns the same on another executor. */
+    /** Returns a copy with another executor. */
     public Callbacks withExecutor(Executor other) {
         return new Callbacks(other, other, failures, rejections);
     }
 
-    /** On that executor; what a listener throws goes to the log. */
+    /** Uses one executor, and logs the exceptions of listeners. */
     public static Callbacks on(Executor executor) {
         return on(executor, executor);
     }
 
-    /** On those; what a listener throws goes to the log. */
+    /** Uses two executors, and logs the exceptions of listeners. */
     public static Callbacks on(Executor executor, Executor following) {
         return new Callbacks(executor, following, new Logged());
     }
 
-    /** The same where the functions run that hang on futures: for a listener whose end a future waits for. */
+    /** Returns a copy whose listeners run where chained functions do, for a listener that a future waits for. */
     public Callbacks behindFutures() {
         return withExecutor(following);
     }
 
-    /** The log has a line for the first failure, and then one a minute: a listener may fail on each event. */
+    /** Logs the first failure, and then one a minute, because a listener may fail on each event. */
     private static final class Logged implements Failures {
         private static final Logger log = LoggerFactory.getLogger(Callbacks.class);
         private final LogLimit lines = new LogLimit();

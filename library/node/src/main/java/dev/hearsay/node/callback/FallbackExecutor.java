@@ -16,16 +16,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Where the functions run that an application hangs on its futures: on the executor that it gave. If that has no thread for them, and one of its
- * threads waits inside a callback, it may well wait for just these; then they run on another executor. So no callback can wait for ever for
- * what comes behind it in the same queue.
+ * Prevents a deadlock on the application's executor. Say it has one thread, and a listener waits there for
+ * {@code request(...).thenApply(f)}. Then {@code f} is queued behind that listener for ever.
  *
- * <p>An executor of an application cannot be given more threads; one of ours can, and grows by itself when its threads are blocked.
- *
- * <p>A thread that computes is left to itself: an application that gave one thread, so that nothing of it happens twice at a time, keeps that.
+ * <p>So chained functions run on the application's executor, but move to a spare one if they are not started while a
+ * callback is blocked. A callback that only computes does not count, so one thread still means one thing at a time. The
+ * library's own pools need none of this, because they grow.
  */
 public final class FallbackExecutor implements Executor {
-    /** Whoever waits at two looks in a row is taken to wait for what is in the queue. */
+    /** The pause between two looks. A callback that is blocked at both is assumed to wait for the queue. A guess. */
     static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     private static final Logger log = LoggerFactory.getLogger(FallbackExecutor.class);
@@ -37,7 +36,7 @@ public final class FallbackExecutor implements Executor {
     /** Threads that are inside a callback. */
     private final Set<Thread> inside = ConcurrentHashMap.newKeySet();
 
-    /** In order; those that have begun are taken out at the next look. */
+    /** The submitted tasks in order. Those that have begun are removed at the next look. */
     private final Queue<Task> waiting = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean watching = new AtomicBoolean();
@@ -45,10 +44,10 @@ public final class FallbackExecutor implements Executor {
     private final AtomicBoolean told = new AtomicBoolean();
 
     /**
-     * Hands over to one of two.
+     * Makes an executor that prefers one of two.
      *
-     * @param wanted where the application wants it
-     * @param spare where it goes if that cannot be, or is shut down; the same if there is nothing else
+     * @param wanted the application's executor
+     * @param spare takes over if that is stuck or shut down; the same one if there is no other
      */
     public FallbackExecutor(String node, Executor wanted, Executor spare) {
         this.node = node;
@@ -56,7 +55,7 @@ public final class FallbackExecutor implements Executor {
         this.spare = spare;
     }
 
-    /** The application's executor, for its listeners: they run there or not at all. */
+    /** Wraps the application's executor for listeners, to see when they block. They never move to the spare one. */
     public Executor listeners(Executor executor) {
         return wanted == spare ? executor : new Watched(executor, this);
     }
@@ -105,7 +104,7 @@ public final class FallbackExecutor implements Executor {
         }
     }
 
-    /** The same for what nobody waits for: see {@link BatchingExecutor#executeForNews}. */
+    /** Like {@link #execute}, for a task that nobody waits for: see {@link BatchingExecutor#executeForNews}. */
     void executeForNews(Runnable action) {
         if (wanted == spare && wanted instanceof BatchingExecutor batching) {
             batching.executeForNews(action);
@@ -122,7 +121,7 @@ public final class FallbackExecutor implements Executor {
         }
     }
 
-    /** Looks as long as something waits, on a thread of the other executor: the node's loop may end before. */
+    /** Watches while tasks wait. It runs on the spare executor, because the node's loop may end first. */
     private void watch() {
         Task suspected = null;
         do {
@@ -140,7 +139,7 @@ public final class FallbackExecutor implements Executor {
         } while (!waiting.isEmpty() || !mayEnd());
     }
 
-    /** Unless something has come at the last moment, and nobody else has begun to watch. */
+    /** Returns whether the watching may end: not if a task has just come and nobody else watches. */
     private boolean mayEnd() {
         watching.set(false);
         return waiting.isEmpty() || !watching.compareAndSet(false, true);
@@ -153,8 +152,8 @@ public final class FallbackExecutor implements Executor {
     private void useSpare() {
         if (told.compareAndSet(false, true)) {
             log.warn(
-                    "node '{}': a callback waits, and the application's executor has no other thread for what futures lead to; it runs on another "
-                            + "executor while that is so. An executor with more threads, or none given, avoids that",
+                    "node '{}': a callback waits, and the application's executor has no other thread for functions chained to futures. They run on another "
+                            + "executor meanwhile. To avoid that, give the executor more threads, or use the default one",
                     node);
         }
         for (Task task = waiting.poll(); task != null; task = waiting.poll()) {
@@ -162,7 +161,7 @@ public final class FallbackExecutor implements Executor {
         }
     }
 
-    /** Runs once, wherever that is first. */
+    /** Runs once, on whichever executor starts it first. */
     private final class Task extends AtomicReference<@Nullable Runnable> implements Runnable {
         private static final long serialVersionUID = 1;
 

@@ -12,15 +12,19 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What waits for one listener, and the task that brings it there: one at a time, in order, on the executor.
+ * Brings events to one listener: one at a time, in order, on the executor.
  *
- * <p>What waits has a weight, and a bound to it; then the oldest is dropped and counted. A task gives the thread back after
- * {@value #BATCH} of them, so that many listeners share few threads fairly.
+ * <p>The total weight of waiting events is bounded. Beyond it, the oldest are dropped and counted. The task gives its
+ * thread back after {@value #BATCH} events, so that many listeners share few threads fairly.
  *
- * <p>If the executor rejects the task, the events stay and the task is offered again. They are dropped only if the executor is shut down.
+ * <p>If the executor rejects the task, the events stay and the task is offered again. They are dropped only if the
+ * executor is shut down.
  */
 public final class ListenerQueue<E> implements Subscription, Runnable {
+
+    /** A guess at how many events make handing a thread over worthwhile. */
     private static final int BATCH = 64;
+
     private static final int BURST = 4 * BATCH;
 
     private final Consumer<? super E> listener;
@@ -62,7 +66,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         this(listener, weigh, () -> maxWeight, callbacks, dropped, onClose);
     }
 
-    /** The same with a bound that is asked for at each offer. */
+    /** Makes a queue whose bound is read at each offer. */
     public ListenerQueue(
             Consumer<? super E> listener,
             ToLongFunction<? super E> weigh,
@@ -161,7 +165,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         onClose.run();
     }
 
-    /** The next event, or null: then this task is over, and the next offer starts another. */
+    /** Takes the next event. Null ends this task, and the next offer starts another. */
     private @Nullable E next() {
         synchronized (pending) {
             E event = pending.pollFirst();

@@ -17,13 +17,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A future that an application waits for. Whoever waits for it, or looks at it, has the outcome as soon as the node knows it, whatever the
- * application's threads are doing. The functions that hang on it are an application's, too: they run when it is {@linkplain #publish
- * published}, where the application wants them.
+ * A future that a node gives to an application. It completes in two steps. First the loop {@linkplain #settle settles}
+ * it, and {@code get}, {@code join} and {@code isDone} have the outcome at once, however busy the application's threads
+ * are. Then it is {@linkplain #publish published} on the application's executor, which runs the chained functions.
  */
 @SuppressWarnings("NullAway") // The outcome of a CompletableFuture<Void> is null.
 public final class NodeFuture<T> extends CompletableFuture<T> {
-    /** No application's function hangs on it until it is complete: so the node's loop may complete it. */
+    /** Has no function of the application chained to it before it is complete, so the loop may complete it. */
     private final CompletableFuture<T> outcome = new CompletableFuture<>();
 
     private final NodeLoop loop;
@@ -40,8 +40,8 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
     }
 
     /**
-     * The node knows the outcome. Returns whether the caller must {@link #publish} it. If no function hangs on the future and a thread waits for
-     * it, that thread does so, which saves waking another.
+     * Sets the outcome, and returns whether the caller must {@link #publish} it. If nothing is chained and a thread
+     * waits, that thread publishes, which saves waking another.
      */
     boolean settle(@Nullable T value, @Nullable Throwable failure) {
         boolean delegated = getNumberOfDependents() == 0 && waiter.compareAndSet(Waiter.WAITS, Waiter.PUBLISHES);
@@ -49,12 +49,12 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         return first && !delegated;
     }
 
-    /** For the node's own bookkeeping, which may run on the loop. */
+    /** Returns the settled outcome, for the node's own bookkeeping, which may run on the loop. */
     CompletableFuture<T> outcome() {
         return outcome;
     }
 
-    /** Runs what hangs on it. */
+    /** Runs the chained functions. */
     void publish() {
         var unused = outcome.whenComplete((value, failure) -> {
             if (failure == null) {
@@ -65,11 +65,11 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         });
     }
 
-    // ---- whoever waits or looks
+    // ---- waiting and polling
 
     private CompletableFuture<T> awaited() {
         if (!outcome.isDone() && loop.onLoop()) {
-            throw new IllegalStateException("to wait here would be for ever: this thread, "
+            throw new IllegalStateException("waiting here would deadlock: this thread, "
                     + Thread.currentThread().getName()
                     + ", runs the node itself; use whenComplete, or wait on another one");
         }
@@ -120,7 +120,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         return outcome.getNow(otherwise);
     }
 
-    /** As of Java 19. */
+    /** Overrides the method of Java 19. */
     public T resultNow() {
         if (!isDone() || isCompletedExceptionally()) {
             throw new IllegalStateException("there is no result: " + outcome);
@@ -143,7 +143,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         return outcome.isCompletedExceptionally();
     }
 
-    // ---- whoever completes it himself
+    // ---- completion by the application
 
     @Override
     public boolean complete(T value) {
@@ -192,7 +192,7 @@ public final class NodeFuture<T> extends CompletableFuture<T> {
         super.obtrudeException(failure);
     }
 
-    // ---- what is added to a future that is done runs at once, as with any other
+    // ---- a function chained to a settled future runs at once, as with any other
 
     @Override
     public <U> CompletableFuture<U> thenApply(Function<? super T, ? extends U> function) {

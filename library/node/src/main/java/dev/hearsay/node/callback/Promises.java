@@ -14,7 +14,10 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** What callers of a node wait for: none waits for ever, as all fail when the node stops. Any thread. */
+/**
+ * Makes and completes a node's futures. All that are pending fail when the node stops, so no caller waits for ever. Any
+ * thread.
+ */
 public final class Promises {
     private final String node;
     private final NodeLoop loop;
@@ -25,11 +28,10 @@ public final class Promises {
     private final AtomicLong last = new AtomicLong();
 
     /**
-     * None yet.
+     * Makes the promises of one node.
      *
-     * @param loop makes them
-     * @param executor where what hangs on them runs
-     * @param fallback where it does if the application has shut its executor down
+     * @param executor runs chained functions
+     * @param fallback runs them if the application has shut its executor down
      * @param closing whether the node is stopping
      */
     public Promises(String node, NodeLoop loop, FallbackExecutor executor, Executor fallback, BooleanSupplier closing) {
@@ -47,12 +49,15 @@ public final class Promises {
                 : failure;
     }
 
-    /** A future that a caller waits for; it fails when the node is or becomes closed. */
+    /** Makes a future that fails if the node is or becomes closed. */
     public <T> CompletableFuture<T> make() {
         return make(() -> {});
     }
 
-    /** The same, with an action for when it fails or is cancelled. The action runs on any thread, and must not block. */
+    /**
+     * Like {@link #make()}, with an action for when it fails or is cancelled. The action runs on any thread, and must
+     * not block.
+     */
     public <T> CompletableFuture<T> make(Runnable onFailure) {
         CompletableFuture<T> promise = loop.promise();
         long number = last.incrementAndGet();
@@ -103,17 +108,17 @@ public final class Promises {
         return !refused[0];
     }
 
-    /** The node has stopped: nothing that was promised comes any more. */
+    /** Fails all pending futures, because the node has stopped. */
     public void close() {
         made.values().forEach(promise -> fail(promise, closedFailure()));
     }
 
-    /** Whoever waits for it goes on at once; what hangs on it runs where the application wants it. */
+    /** Completes a future. Waiting threads go on at once, and chained functions run on the application's executor. */
     public <T> void complete(CompletableFuture<T> promise, @Nullable T value) {
         settle(promise, value, null);
     }
 
-    /** Fails it, likewise. */
+    /** Fails a future, as {@link #complete} completes one. */
     public void fail(CompletableFuture<?> promise, Throwable failure) {
         settle(promise, null, failure);
     }
@@ -131,8 +136,8 @@ public final class Promises {
     }
 
     /**
-     * Runs application code where the application wants it; if it has shut its executor down, on the fallback; and here if that has ended,
-     * too, as all threads of the node have before it is closed.
+     * Runs application code on its executor. If that is shut down, the code runs on the fallback, and after that has
+     * ended, on this thread.
      */
     public void run(Runnable action) {
         run(executor, action);

@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
  * The settings of a node that do not depend on its driver.
  *
  * @param name of the node
- * @param port where a seed without a port is sought
- * @param config how the node behaves
- * @param serf limits of Serf's layer; of no meaning without Serf
- * @param state whether and how state is shared; likewise
- * @param messages limits of requests and links
- * @param bare whether the application is the layer above, as on bare memberlist, and not Serf
- * @param keyringStore where changed keys go; null: nowhere
+ * @param port the default port of seeds
+ * @param config the protocol's settings
+ * @param serf the limits of Serf's layer; ignored on bare memberlist
+ * @param state whether and how state is shared; ignored on bare memberlist
+ * @param messages the limits of requests and links
+ * @param bare whether the node runs on bare memberlist, without Serf
+ * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
- * @param fallback where futures complete if the application has shut that executor down
+ * @param fallback where futures complete if the application has shut its executor down
  */
 public record NodeSetup(
         String name,

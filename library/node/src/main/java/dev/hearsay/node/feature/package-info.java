@@ -1,5 +1,6 @@
 /**
- * What the node's capabilities are given.
+ * The seam between a node and its capabilities: each implements {@link dev.hearsay.node.feature.Feature} and gets a
+ * {@link dev.hearsay.node.feature.FeatureContext}.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

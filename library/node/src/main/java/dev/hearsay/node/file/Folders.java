@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the disk keep the names of files. A file that was synced is on the disk, but after a power cut nothing may lead to it: its name
- * belongs to the folder, which is synced by itself (see fsync(2) of Linux).
+ * Syncs folders. A file's name belongs to its folder, so even a synced file can be gone after a power cut (see fsync(2)
+ * of Linux).
  */
 public final class Folders {
     private static final Logger log = LoggerFactory.getLogger(Folders.class);
@@ -17,8 +17,8 @@ public final class Folders {
     private Folders() {}
 
     /**
-     * Returns when the disk has the names in the folder of that file, as they are: call it after the file was made, renamed or replaced, and
-     * its content synced. Where a folder cannot be synced, as on Windows, there is nothing to do, and nothing is done.
+     * Syncs the folder of a file. Call it after the file was made, renamed or replaced, and its content synced. Does
+     * nothing where folders cannot be synced, as on Windows.
      */
     public static void sync(Path file) {
         try (FileChannel names = FileChannel.open(file.toRealPath().resolveSibling(""), StandardOpenOption.READ)) {

@@ -20,20 +20,20 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of join: all seeds are looked up at once, every address is tried as soon as it is known and there is room, and
- * each gets a result. Everything on the loop.
+ * One call of {@code join}. It looks up all seeds at once, tries each address as soon as there is room, and collects a
+ * result for each. On the loop.
  */
 final class JoinRun {
-    /** Stands where an address needed no attempt. */
+    /** Stands for an address that needed no attempt. */
     private static final JoinResult.Seed NEEDLESS = new JoinResult.Seed("", "", false, 0, "");
 
-    /** A name may take so long to be looked up, however soon members answer each other: DNS servers are elsewhere. */
+    /** The least time for a look-up. A guess: DNS servers may be much slower than members. */
     private static final Duration MIN_LOOK_UP = Duration.ofSeconds(5);
 
-    /** Whoever has not answered by then keeps nobody waiting. */
+    /** After this time, further addresses are tried beside the silent ones. A guess. */
     private static final Duration PATIENCE = Duration.ofMillis(500);
 
-    /** Most attempts under way at once, where they begin with few. */
+    /** The most attempts at once, for a join that begins with few. A guess. */
     private static final int MAX_ATTEMPTS = 64;
 
     private final NodeLoop loop;
@@ -70,11 +70,11 @@ final class JoinRun {
     }
 
     /**
-     * The same, with regard for those who are there already.
+     * Prepares a join that spares its seeds.
      *
-     * @param few how many addresses are tried at the beginning, and how many more each {@link #PATIENCE}: the first that answers tells of
-     *     most of the others
-     * @param needless which addresses, when their turn comes, need not be tried; they get no result
+     * @param few how many addresses are tried at first, and how many more after each {@link #PATIENCE}. The first that
+     *     answers brings news of most others
+     * @param needless which addresses to skip when their turn comes. They get no result
      */
     JoinRun(
             NodeLoop loop,

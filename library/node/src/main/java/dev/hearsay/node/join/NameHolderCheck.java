@@ -11,15 +11,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A seed that knows a live member of this node's name at another address. Either there are two, or its host has vanished and this
- * node takes its place, with a new address. So the holder is asked: if it answers, the name is taken. If it is silent, so it will be to
- * the others, who have it looked at since they have heard of this node; the join waits until they have given it up.
+ * Decides whether a joining node may have its name, when the seed knows a live member of that name at another address.
  *
- * <p>Serf's agents look at it no sooner than at others, and believe the new address only when they have forgotten the dead member, about a
- * minute later. The seed counts as joined as soon as it takes the holder for dead.
+ * <p>The node asks that address. If the holder answers, there are two processes, and the join fails. If it is silent,
+ * its host has probably vanished and this node replaces it. The other members probe the holder once they hear of this
+ * node, and the join succeeds when the seed has declared it failed.
+ *
+ * <p>Serf's agents probe it no sooner than usual, and accept the new address only when they have forgotten the failed
+ * member, about a minute later.
  */
 final class NameHolderCheck {
-    /** How long the others have to give a silent holder up. */
+    /** How long the others have to declare a silent holder failed. A guess, above the usual suspicion timeouts. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(1);
@@ -35,7 +37,7 @@ final class NameHolderCheck {
     private final long since;
 
     /**
-     * A name to be looked at; {@link #look} begins. On the loop.
+     * Prepares a check, which {@link #look} begins. On the loop.
      *
      * @param join joins through one address
      * @param over whether nobody waits any more

@@ -21,18 +21,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks a node's seeds until they have done their job, and then again now and then: it looks the names up anew and joins
- * whoever is not a live member. So nodes find each other whose names were not there when they started, and two halves of a
- * cluster that have forgotten each other.
+ * Asks a node's seeds until one answers, and now and then afterwards. Each round looks the names up again, and joins
+ * every address without a live member. So nodes find each other even if a name did not exist at their start, and so do
+ * two halves of a cluster that have forgotten each other.
  *
- * <p>Everything on the loop. One round after the other, with a pause between them that is a little different each time, so that
- * nodes which started together do not ask together.
+ * <p>The pauses between rounds vary a little, so that nodes which started together do not ask together. On the loop.
  */
 final class RetryJoin {
-    /** So many addresses are tried first, and so many more each half second: a thousand nodes that start together ask the same seeds. */
+    /**
+     * How many addresses are tried first, and added each half second. It is small because a thousand nodes may ask the
+     * same seeds.
+     */
     static final int FEW = 3;
 
-    /** Nobody is expected to answer sooner; after that, who has found nobody says so, once. */
+    /** How long a node is alone before it warns, once. A guess at how long other nodes take to start. */
     static final Duration QUIET = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(RetryJoin.class);
@@ -57,7 +59,7 @@ final class RetryJoin {
     private Set<Address> live = Collections.emptySet();
 
     /**
-     * Makes it for a node; {@link #begin} begins.
+     * Prepares the search, which {@link #begin} begins.
      *
      * @param resolver as {@link JoinRun#start} takes it
      * @param executor where the application is called
@@ -76,9 +78,9 @@ final class RetryJoin {
     }
 
     /**
-     * Understands the seeds, on any thread; returns what asks them from now on, instead of others before, on the loop.
+     * Parses the seeds, on any thread. Returns the action for the loop that replaces the earlier search.
      *
-     * @throws IllegalArgumentException if a seed cannot be understood
+     * @throws IllegalArgumentException if a seed is malformed
      */
     Runnable begin(Seeds wanted) {
         List<Seed> understood = Seed.parse(wanted.addresses(), setup.port());
@@ -96,12 +98,12 @@ final class RetryJoin {
         };
     }
 
-    /** Whether the seeds are being asked for the first time; any thread. */
+    /** Returns whether the seeds are being asked for the first time; any thread. */
     boolean inFirstRound() {
         return firstRound;
     }
 
-    /** The members have changed: whoever is alone all at once does not wait as long as one in company. */
+    /** Shortens the pause if the node has just lost all other members. */
     void onChange() {
         if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
             aloneSince = loop.nanoTime();
@@ -162,7 +164,7 @@ final class RetryJoin {
         }
     }
 
-    /** Whether the node says goodbye or has: then it looks for nobody. */
+    /** Returns whether the node is leaving or has left, and so searches no more. */
     private boolean gone() {
         Member self = loop.snapshot().self();
         return self.leaving() || !self.state().live();
@@ -172,7 +174,7 @@ final class RetryJoin {
         return loop.snapshot().live() <= 1;
     }
 
-    /** Whether another live member is known at that address; the members are gone through once for each change of them. */
+    /** Returns whether another live member has that address. The set of addresses is rebuilt only after a change. */
     private boolean isLive(Address address) {
         PublishedView snapshot = loop.snapshot();
         if (snapshot.version() != members) {
@@ -187,7 +189,7 @@ final class RetryJoin {
         return live.contains(address);
     }
 
-    /** Waits for that time, a quarter more or less. */
+    /** Waits for that time, give or take a quarter. */
     private void pause(Duration time) {
         cancelPause();
         long nanos = time.toNanos() / 4 * 3 + random.delayBelow(time.toNanos() / 2);

@@ -20,9 +20,9 @@ public record Seed(String text, String host, int port) {
     public static final int MAX_SEEDS = 1024;
 
     /**
-     * Understands the seeds of one join; looks nothing up. A text may have several, with commas between them.
+     * Parses the seeds of one join, and looks nothing up. A text may have several, with commas between them.
      *
-     * @throws IllegalArgumentException above {@link #MAX_SEEDS}, or naming the first seed that is none
+     * @throws IllegalArgumentException above {@link #MAX_SEEDS}, or naming the first malformed seed
      */
     public static List<Seed> parse(Collection<String> texts, int defaultPort) {
         List<String> seeds = texts.stream().flatMap(Seed::split).toList();
@@ -32,7 +32,7 @@ public record Seed(String text, String host, int port) {
         return seeds.stream().map(text -> parse(text, defaultPort)).toList();
     }
 
-    /** A text without any seed stays whole, so that it is refused. */
+    /** Splits a text at its commas. One without any seed stays whole, so that it is refused. */
     private static Stream<String> split(String text) {
         List<String> parts = Stream.of(text.split(",", -1))
                 .map(String::strip)
@@ -42,7 +42,7 @@ public record Seed(String text, String host, int port) {
     }
 
     /**
-     * Understands a seed; looks nothing up.
+     * Parses a seed, and looks nothing up.
      *
      * @throws IllegalArgumentException naming the seed, what is wrong with it, and the rule
      */
@@ -66,7 +66,7 @@ public record Seed(String text, String host, int port) {
         return new Seed(text, address.host(), address.port());
     }
 
-    /** The bytes of the address if the host is an IP literal, else null. */
+    /** Returns the address's bytes if the host is an IP literal, otherwise null. */
     public byte @Nullable [] literal() {
         return IpText.parse(host);
     }
@@ -75,7 +75,6 @@ public record Seed(String text, String host, int port) {
     public static final class Unresolved extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        /** Says which, and why. */
         public Unresolved(Seed seed, String why) {
             super("cannot resolve '" + seed.host() + "': " + why, null, false, false);
         }

@@ -22,6 +22,7 @@ final class Arrival {
     static final RequestType<byte[], byte[]> STATUS =
             RequestType.of("hearsay.partitions.joining").withTimeout(Duration.ofSeconds(5));
 
+    /** The pause between looks at the joins. A guess that adds little to a start. */
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** Longer than a join's timeout. Lists can differ for other reasons, and those must not stop a start. */

@@ -19,7 +19,10 @@ import org.slf4j.LoggerFactory;
  */
 final class Handover {
     private static final Logger log = LoggerFactory.getLogger(Handover.class);
+
+    /** The pause after a failed round doubles from the first time to the last. These three are guesses. */
     private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
     private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long WARN_AFTER_NANOS = TimeUnit.SECONDS.toNanos(15);
 

@@ -27,6 +27,8 @@ import java.util.function.Function;
  * then if a peer is found working on it, because nobody else can be.
  */
 final class Round {
+
+    /** A guess: a large pool is asked in few waves, without opening all links at once. */
     private static final int MAX_INVENTORIES_IN_FLIGHT = 32;
 
     /** Four of the largest states fit the default bound on bytes in flight. */

@@ -12,6 +12,8 @@ import java.util.concurrent.RejectedExecutionException;
  * costs more than most of them. On the loop.
  */
 final class SerialQueue {
+
+    /** The tasks that share one hand-over, before the thread is given back. A guess. */
     private static final int MAX_BATCH = 64;
 
     interface Task {

@@ -8,11 +8,11 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.wire.Trailer;
 import java.util.Map;
 
-/** From the core's words to the API's. */
+/** Converts the core's types to the API's. */
 public final class ApiConversion {
     private ApiConversion() {}
 
-    /** The event as a listener sees it. */
+    /** Returns the event as a listener sees it. */
     public static MemberEvent toApi(Event.MemberEvent event) {
         String by = "";
         if (event instanceof Event.MemberSuspected suspected) {
@@ -27,7 +27,7 @@ public final class ApiConversion {
         return new MemberEvent(kind(event), toApi(event.member()), by);
     }
 
-    /** The member as the application sees it. */
+    /** Returns the member as the application sees it. */
     public static ClusterMember toApi(Member member) {
         DecodedMeta meta = DecodedMeta.of(member);
         Trailer trailer = meta.trailer();
@@ -44,7 +44,7 @@ public final class ApiConversion {
                 restarting(member, trailer));
     }
 
-    /** The member's tags. */
+    /** Returns the member's tags. */
     public static Map<String, String> tags(Member member) {
         return DecodedMeta.of(member).tags();
     }
@@ -53,7 +53,7 @@ public final class ApiConversion {
         return trailer.restartSeconds() > 0 && member.state().live();
     }
 
-    /** What is believed of a member, in the API's words. */
+    /** Returns the member's status as the application sees it. */
     public static ClusterMember.Status status(Member member) {
         return status(member, DecodedMeta.of(member).trailer());
     }

@@ -8,7 +8,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
-/** What a member's metadata says. It is most of a member's memory, so members with the same metadata share it. Immutable. */
+/** A member's decoded metadata. It is most of a member's memory, so members with equal metadata share it. Immutable. */
 record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
     private static final DecodedMeta NOTHING =
             new DecodedMeta(Bytes.EMPTY, Collections.emptyMap(), new Trailer(Collections.emptySet(), 0));
@@ -16,7 +16,7 @@ record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
     /** One value for each hash slot. A collision only costs another decoding. */
     private static final AtomicReferenceArray<DecodedMeta> RECENT = new AtomicReferenceArray<>(509);
 
-    /** A member without a layer above memberlist has no tags, whatever its metadata looks like. */
+    /** Decodes a member's metadata. A member on bare memberlist has no tags, whatever its metadata looks like. */
     static DecodedMeta of(Member member) {
         if (member.versions().delegateMax() == 0) {
             return NOTHING;

@@ -5,12 +5,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 
-/** Between the core's addresses and the JVM's. */
+/** Converts between the core's addresses and the JVM's. */
 public final class Endpoints {
 
     private Endpoints() {}
 
-    /** The JVM's form; looks nothing up. An IPv4-mapped address becomes plain IPv4. */
+    /** Returns the JVM's form, without a look-up. An IPv4-mapped address becomes plain IPv4. */
     public static InetSocketAddress toSocket(Address address) {
         try {
             return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
@@ -19,12 +19,12 @@ public final class Endpoints {
         }
     }
 
-    /** The core's form: 4 bytes for IPv4, also when it arrived at an IPv6 socket. */
+    /** Returns the core's form: 4 bytes for IPv4, also when it arrived at an IPv6 socket. */
     public static Address toAddress(InetSocketAddress socket) {
         return Address.of(socket.getAddress().getAddress(), socket.getPort());
     }
 
-    /** {@code 10.0.0.1:7946} or {@code [fe80:...]:7946}. */
+    /** Returns {@code 10.0.0.1:7946} or {@code [fe80:...]:7946}. */
     public static String text(InetAddress ip, int port) {
         return Address.of(ip.getAddress(), port).toString();
     }

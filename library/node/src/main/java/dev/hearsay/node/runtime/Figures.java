@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A node's figures at one moment, copied cheaply on its loop; {@link #byName} names them for whoever asks. */
+/** A node's figures at one moment, copied cheaply on its loop. {@link #byName} names them only when somebody asks. */
 public final class Figures {
     private static final List<String> TRAFFIC_NAMES = Stream.of(Traffic.Kind.values())
             .map(kind -> "hearsay." + kind.key())
@@ -48,37 +48,37 @@ public final class Figures {
         this.traffic = traffic.copy();
     }
 
-    /** Health and queues of the node. */
+    /** Returns the node's health and queues. */
     public Vitals vitals() {
         return vitals;
     }
 
-    /** Size and queues of its shared state. */
+    /** Returns the size and queues of its shared state. */
     public StateVitals state() {
         return state;
     }
 
-    /** What the node counted. */
+    /** Returns a counter of the node. */
     public long get(Counter counter) {
         return counters.get(counter);
     }
 
-    /** What the driver counted. */
+    /** Returns a counter of the driver. */
     public long get(Traffic.Kind kind) {
         return traffic.get(kind);
     }
 
-    /** How much input was dropped, for all reasons together. */
+    /** Returns how much input was dropped, for all reasons together. */
     public long dropped() {
         return drops.total();
     }
 
-    /** The queued updates that are neither user events nor queries. */
+    /** Returns the number of queued updates that are neither user events nor queries. */
     public static int queuedIntents(Vitals vitals) {
         return vitals.queuedUpdates() - vitals.queuedEvents() - vitals.queuedQueries();
     }
 
-    /** Lamport time of membership intents. */
+    /** Returns the Lamport time of membership intents. */
     public long memberTime() {
         return vitals.memberTime();
     }
@@ -88,7 +88,7 @@ public final class Figures {
         return new Figures(node.vitals(), node.state().vitals(), node.counters(), drops, traffic);
     }
 
-    /** How suspicious the silence of each member is, of those that are judged by their heartbeats. */
+    /** Returns phi for each member that is judged by its heartbeats. */
     public static Map<String, Double> phi(Node node, long now) {
         Map<String, Double> phi = new TreeMap<>();
         MemberTable members = node.members();
@@ -108,7 +108,7 @@ public final class Figures {
                 : Optional.of(Duration.ofNanos(from.distanceNanos(to)));
     }
 
-    /** Where members are in the network, of those of which that is known. */
+    /** Returns the known coordinates, by member. */
     public static Map<String, Coordinate> coordinates(Node node, long now) {
         Map<String, Coordinate> known = new TreeMap<>();
         MemberTable members = node.members();
@@ -123,11 +123,11 @@ public final class Figures {
     }
 
     /**
-     * All figures by name: first Serf's, under the names and in the order of {@code serf info}; then ours. Each is a {@code Long}, a
-     * {@code Boolean} or a word. A drop reason that never occurred is left out.
+     * Returns all figures by name: first Serf's, named and ordered as in {@code serf info}, then ours. Each is a
+     * {@code Long}, a {@code Boolean} or a word. A drop reason that never occurred is left out.
      *
-     * @param kept what became of what the node keeps beyond its process
-     * @param shared what became of shared state
+     * @param kept the figures of the driver's files
+     * @param shared the figures of the state's store and listeners
      */
     public static Map<String, Object> byName(
             PublishedView snapshot,
@@ -193,7 +193,7 @@ public final class Figures {
         return stats;
     }
 
-    /** Figures as people and programs are told them: this is where values become text. */
+    /** Converts figures to text. */
     public static Map<String, String> print(Map<String, ?> figures) {
         Map<String, String> texts = new LinkedHashMap<>();
         figures.forEach((name, value) -> texts.put(name, String.valueOf(value)));

@@ -3,10 +3,12 @@ package dev.hearsay.node.runtime;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Lets one line of a kind into the log each minute: what a stranger can cause must not fill a disk. The lines that were
- * held back are counted. Belongs to one thread.
+ * Lets one line of a kind into the log each minute, and counts the others, so that a stranger cannot fill the disk.
+ * Belongs to one thread.
  */
 public final class LogLimit {
+
+    /** A guess: often enough to notice, and rare enough to read. */
     static final long INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private boolean begun;
@@ -14,7 +16,7 @@ public final class LogLimit {
     private long heldBack;
 
     /**
-     * Whether a line may be written now.
+     * Returns whether a line may be written now.
      *
      * @param now monotonic nanoseconds
      */
@@ -28,7 +30,7 @@ public final class LogLimit {
         return true;
     }
 
-    /** For the end of a line that passes: how many did not since the last one. */
+    /** Returns a suffix that says how many lines were held back since the last one, and resets that count. */
     public String takeHeldBack() {
         String text = heldBack == 0 ? "" : " (and " + heldBack + " more like it since the last such line)";
         heldBack = 0;

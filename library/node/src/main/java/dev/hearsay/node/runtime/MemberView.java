@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of one snapshot in the form the application sees. What did not change since the view before is taken from
- * there, so that tags are decoded once per change of a member. Immutable.
+ * The members of one snapshot, as the application sees them. Unchanged members are reused from the previous view, so
+ * tags are decoded once for each change. Immutable.
  */
 final class MemberView {
     private static final MemberView EMPTY = new MemberView(-1, new Member[0], List.of());
@@ -29,7 +29,7 @@ final class MemberView {
         this.ordered = ordered;
     }
 
-    /** The view of the snapshot; {@code before} itself if it is already that. */
+    /** Returns the view of a snapshot, which is {@code before} if that is still current. */
     static MemberView of(PublishedView snapshot, @Nullable MemberView before) {
         MemberView last = before == null ? EMPTY : before;
         return last.version == snapshot.version() ? last : last.updated(snapshot);
@@ -50,12 +50,12 @@ final class MemberView {
         return new MemberView(snapshot.version(), members, List.copyOf(shown));
     }
 
-    /** Everybody, ordered by name. */
+    /** Returns all members, ordered by name. */
     List<ClusterMember> ordered() {
         return ordered;
     }
 
-    /** The member with that name. */
+    /** Returns the member with that name. */
     Optional<ClusterMember> find(String name) {
         int from = 0;
         int to = ordered.size();

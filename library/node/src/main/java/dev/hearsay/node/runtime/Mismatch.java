@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What it means for the operator that two sides differ in keys or labels, which memberlist tells in a few words or not at
- * all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
+ * Tells the operator what to do when two sides differ in keys or labels. memberlist reports that in a few words, or not
+ * at all. Its words stay in front, because people search for them. One for each node; belongs to its loop.
  */
 public final class Mismatch {
     private static final String KEYS_DIFFER = "the keys differ: compare the keys of both sides";
@@ -31,15 +31,12 @@ public final class Mismatch {
         this.node = node;
     }
 
-    /** What is wrong with a reply, and what to do about it. */
+    /** Returns what is wrong with a reply, and what to do about it. */
     public static String explain(WireException e) {
         return with(String.valueOf(e.getMessage()), hint(e.reason()));
     }
 
-    /**
-     * What the other side finds wrong with us, and what to do about it. Its words are memberlist's, whose newer releases begin them
-     * with a small letter, or our own.
-     */
+    /** Adds advice to the other side's refusal. It ignores letter case, in which memberlist's releases differ. */
     static String explainRefusal(String reason) {
         String words = reason.toLowerCase(Locale.ROOT);
         if (words.contains("no installed keys could decrypt")) {
@@ -54,7 +51,7 @@ public final class Mismatch {
         return reason;
     }
 
-    /** Tells the log of something that was dropped, if it is a mismatch, and not more often than it should. */
+    /** Logs dropped input: a mismatch as a rate-limited warning, and anything else for debugging. */
     public void onDropped(String what, SocketAddress from, WireException e, long now) {
         String hint = hint(e.reason());
         if (hint.isEmpty()) {
@@ -74,7 +71,7 @@ public final class Mismatch {
         }
     }
 
-    /** Tells the log that two clusters stay apart. */
+    /** Logs that two clusters stay apart. */
     public static void refused(String node, Event.MergeRefused refused) {
         log.warn(
                 "node '{}' does not merge with the cluster of '{}' at {}: {}",

@@ -12,14 +12,13 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of one node, as the part that all drivers share needs it: something that does one thing after the other, and knows the
- * time. On the loop, unless said otherwise.
+ * A node's event loop and clock, which each driver implements. It does one thing at a time. A turn gives the core one
+ * input, and then publishes the result. Call it on the loop, unless a method says otherwise.
  */
 public interface NodeLoop {
-    /** One thing that happens to the node. */
+    /** One input to the core. */
     @FunctionalInterface
     interface Input {
-        /** Has the node take it. */
         void apply(Node node, long now, Outbox out);
     }
 
@@ -36,9 +35,9 @@ public interface NodeLoop {
     }
 
     /**
-     * Runs the action after that time, on the loop.
+     * Runs the action on the loop after a delay.
      *
-     * @return takes it back; of no effect once it has run
+     * @return cancels it; has no effect once it has run
      */
     Runnable schedule(Runnable action, long delayNanos);
 
@@ -47,30 +46,30 @@ public interface NodeLoop {
         schedule(action, delayNanos + slackNanos / 2);
     }
 
-    /** Monotonic nanoseconds; any thread. */
+    /** Returns monotonic nanoseconds; any thread. */
     long nanoTime();
 
-    /** The time of day in milliseconds since 1970; any thread. */
+    /** Returns the time of day in milliseconds since 1970; any thread. */
     long wallMillis();
 
-    /** A future that an application waits for; any thread. */
+    /** Makes a future for the application; any thread. */
     <T> CompletableFuture<T> promise();
 
-    /** Whether the caller is on the loop, so that to wait there for the node would be for ever; any thread. */
+    /** Returns whether the caller is on the loop, where waiting for the node would deadlock; any thread. */
     default boolean onLoop() {
         return false;
     }
 
-    /** Whether the node has stopped: inputs have no effect any more. */
+    /** Returns whether the node has stopped, so that inputs have no effect. */
     boolean stopped();
 
-    /** Gives the node one input, and ends the turn: what it said is published and handed on, at once or soon. */
+    /** Gives the node one input, and ends the turn. Its changes and events are published at once or soon. */
     void turn(Input input);
 
-    /** Publishes what changed and hands on what the node said, for a command whose caller looks at the result. */
+    /** Publishes changes and events at once, for a command whose caller will look at the result. */
     void publish();
 
-    /** Says something in the node's name, beside what it says itself. */
+    /** Adds an event to those of the core. */
     void say(Event event);
 
     /** Joins through one address; returns the number of the join, for {@link #abandonJoin}. */
@@ -82,19 +81,19 @@ public interface NodeLoop {
     /** Stops the node, once; {@code NodeHost.onStopped} follows. */
     void stop(@Nullable Throwable cause);
 
-    /** The member with this name as the node knows it at this moment, or null. */
+    /** Returns the member with this name as the core knows it at this moment, or null. */
     @Nullable Member member(String name);
 
-    /** The latest published state; any thread. */
+    /** Returns the latest published state; any thread. */
     PublishedView snapshot();
 
-    /** What goes around messages now; any thread. */
+    /** Returns the present keys, label and compression; any thread. */
     WireConfig wire();
 
     /**
-     * Puts something else around messages from now on; any thread.
+     * Changes keys, label or compression; any thread.
      *
-     * @throws IllegalArgumentException if it changes whether Serf is the layer above
+     * @throws IllegalArgumentException if the change turns Serf's layer on or off
      */
     void wire(UnaryOperator<WireConfig> change);
 }

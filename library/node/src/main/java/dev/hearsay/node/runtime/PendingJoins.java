@@ -14,22 +14,21 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The joins under way, by number: who waits for each, and whether its seed knows somebody else under our name.
- *
- * <p>The node reports a conflict to its listeners; here it becomes the answer to whoever called join, because a node that
- * nobody takes for itself has not joined.
+ * A driver's joins under way, by number. It also notes whether a seed knows another member under this node's name. The
+ * core reports that only to listeners, but the caller of {@code join} must learn of it: a node whose name is taken has
+ * not joined.
  */
 public final class PendingJoins {
     private final Map<Long, Waiting> open = new HashMap<>();
     private long last;
 
     /**
-     * How a join through one address went.
+     * The outcome of a join through one address.
      *
-     * @param members live members known then; 0 if it failed
-     * @param error for a person what went wrong; empty if nothing did
-     * @param self whether it was this node itself that answered
-     * @param holder where this node's name belongs to somebody else, in the eyes of whoever answered; null if it does not
+     * @param members the live members known then; 0 if it failed
+     * @param error what went wrong, for people; empty if nothing did
+     * @param self whether this node itself answered
+     * @param holder the member that has this node's name according to the seed; null if there is none
      */
     public record Outcome(
             int members,
@@ -42,10 +41,9 @@ public final class PendingJoins {
     }
 
     /**
-     * A live member of this node's name at another address.
+     * A live member with this node's name at another address.
      *
-     * @param address there
-     * @param displaced whether another live member is there, too: then the holder itself cannot be
+     * @param displaced whether another live member has that address too, so that the holder cannot be there
      */
     public record Holder(Address address, boolean displaced) {}
 
@@ -59,18 +57,18 @@ public final class PendingJoins {
         }
     }
 
-    /** A new join; returns its number, 1 or more. */
+    /** Registers a join, and returns its number, 1 or more. */
     public long begin(Consumer<Outcome> onDone) {
         open.put(++last, new Waiting(onDone));
         return last;
     }
 
-    /** Forgets a join: its outcome interests nobody any more. */
+    /** Forgets a join whose outcome nobody waits for. */
     public void abandon(long join) {
         open.remove(join);
     }
 
-    /** The request of that join has arrived at this node itself. */
+    /** Notes that a join's request has arrived at this node itself. */
     public void reachedSelf(long join) {
         Waiting waiting = open.get(join);
         if (waiting != null) {
@@ -78,7 +76,10 @@ public final class PendingJoins {
         }
     }
 
-    /** Looks at what the seed of a join knows, for a live member of our name at another address that does not restart here. */
+    /**
+     * Searches a seed's reply for a live member with our name at another address. One that has announced a restart does
+     * not count.
+     */
     public void inspect(long join, Member self, StreamMessage reply) {
         Waiting waiting = open.get(join);
         if (waiting == null || !(reply instanceof StreamMessage.PushPull state)) {
@@ -94,7 +95,7 @@ public final class PendingJoins {
         }
     }
 
-    /** Tells whoever waits, if the event is about a join. */
+    /** Reports the outcome, if the event ends a join. */
     public void on(Event event) {
         if (event instanceof Event.SeedJoined joined) {
             Waiting waiting = open.remove(joined.join());
@@ -109,7 +110,7 @@ public final class PendingJoins {
         }
     }
 
-    /** memberlist hangs up on a stranger without a word: what that means is for us to say. */
+    /** Explains a failure. memberlist closes a stranger's stream without giving a reason, so we suggest one. */
     private static String explain(StreamFailure failure, String detail) {
         String told = failure == StreamFailure.DENIED ? Mismatch.explainRefusal(detail) : detail;
         String text = failure.text() + (told.isEmpty() ? "" : ": " + told);

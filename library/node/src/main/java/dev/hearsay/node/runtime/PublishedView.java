@@ -7,11 +7,11 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * What other threads see of a node: immutable, published by the loop through one volatile.
+ * What other threads see of a node. It is immutable, and the loop publishes it through one volatile field.
  *
- * <p>Publishing copies references only (a thousand members: a few microseconds, once per batch of packets, and only if a
- * member changed). The reader pays for turning members into what the API shows, and only when it reads. So a node that
- * hears of a thousand joins does not build a thousand lists of a thousand.
+ * <p>Publishing copies only references, and only if a member has changed: a few microseconds for a thousand members. A
+ * reader pays for converting them to the API's types, so a node that hears of a thousand joins does not build a
+ * thousand lists.
  *
  * @param self this node
  * @param version of the members: equal versions mean equal members
@@ -23,7 +23,7 @@ public record PublishedView(Member self, long version, List<Member> members, int
     /** Counters are published at most this often; a node with nothing else to do has a turn per protocol period. */
     public static final long FIGURES_NANOS = 100_000_000;
 
-    /** All members of a table. Unmodifiable. */
+    /** Returns an unmodifiable copy of a table's members. */
     public static List<Member> copy(MemberTable table) {
         Member[] members = new Member[table.size()];
         for (int i = 0; i < members.length; i++) {

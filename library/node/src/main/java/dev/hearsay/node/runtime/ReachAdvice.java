@@ -12,7 +12,7 @@ public final class ReachAdvice {
 
     private ReachAdvice() {}
 
-    /** What is wrong, with the announced address, and what to do; empty if nothing is. */
+    /** Returns what is wrong and what to do; empty if nothing is. */
     static String advice(Reach reach, Address announced) {
         String ports = "UDP and TCP port " + announced.port();
         return switch (reach) {
@@ -37,7 +37,7 @@ public final class ReachAdvice {
     }
 
     /**
-     * Tells the log that it has changed.
+     * Logs a change of reach.
      *
      * @param live members that take part now, this node included
      */

@@ -20,13 +20,13 @@ public final class Traffic {
         PACKETS_OUT_FAILED,
         /** Datagrams not sent because too many bytes were waiting for the kernel. */
         PACKETS_OUT_DROPPED,
-        /** Bytes received on streams, whoever opened them, as far as anybody listened. */
+        /** Bytes received on streams in either direction, without discarded input. */
         STREAM_BYTES_IN,
         /** Bytes of requests and replies handed to streams. */
         STREAM_BYTES_OUT,
         /** Streams that peers opened. */
         STREAMS_IN,
-        /** Moments when as many streams as may be were open and the next one had to wait. */
+        /** Times that a stream had to wait because the most streams were open. */
         STREAMS_IN_FULL,
         /** Streams of peers that were not understood. */
         STREAMS_IN_MALFORMED,
@@ -41,13 +41,12 @@ public final class Traffic {
         /** Decisions of the application about members that ended in an exception, and so in a refusal. */
         VETOES_FAILED;
 
-        /** The name in lower case. */
+        /** Returns the name in lower case. */
         public String key() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
-    /** Nothing yet. */
     public Traffic() {
         this(new long[Kind.values().length]);
     }
@@ -56,22 +55,22 @@ public final class Traffic {
         this.values = values;
     }
 
-    /** One more. */
+    /** Adds one. */
     public void count(Kind kind) {
         values[kind.ordinal()]++;
     }
 
-    /** Some more. */
+    /** Adds an amount. */
     public void add(Kind kind, long amount) {
         values[kind.ordinal()] += amount;
     }
 
-    /** How many or how much. */
+    /** Returns a counter. */
     public long get(Kind kind) {
         return values[kind.ordinal()];
     }
 
-    /** The values as they are now. */
+    /** Returns an independent copy. */
     public Traffic copy() {
         return new Traffic(values.clone());
     }

@@ -5,8 +5,8 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
 
 /**
- * A member table that remembers whether it changed, so that a snapshot is made only when there is something new. The order
- * of members is the failure detector's business and in no snapshot.
+ * A member table that remembers whether it has changed, so that the driver publishes only news. A change of order does
+ * not count: that concerns only the failure detector.
  */
 public final class WatchedTable extends ForwardingMemberTable {
     private boolean changed = true;
@@ -15,12 +15,12 @@ public final class WatchedTable extends ForwardingMemberTable {
         super(table);
     }
 
-    /** Whether a member was added, replaced or removed since the last {@link #takeChanged}. */
+    /** Returns whether a member was added, replaced or removed since the last {@link #takeChanged}. */
     public boolean changed() {
         return changed;
     }
 
-    /** Whether a member was added, replaced or removed since the last call. */
+    /** Returns whether a member was added, replaced or removed since the last call. */
     public boolean takeChanged() {
         boolean result = changed;
         changed = false;

@@ -34,9 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serf's key manager, both sides: asks all members to change their keys, and changes this node's when asked. Requests are
- * carried out one at a time, in order, and not on the loop, because keeping the keys may take its time; nor on the application's executor, because
- * another member waits for the answer.
+ * Both sides of Serf's key manager: asks all members to change their keys, and changes this node's keys when asked.
+ *
+ * <p>Requests are carried out one at a time, in order, on the library's threads. Saving keys may be too slow for the
+ * loop, and the application's executor may be busy while another member waits for the answer.
  */
 final class ClusterKeys implements Keys {
     private static final Logger log = LoggerFactory.getLogger(ClusterKeys.class);
@@ -46,7 +47,7 @@ final class ClusterKeys implements Keys {
     private static final String REMOVE = Replies.INTERNAL + "remove-key";
     private static final String LIST = Replies.INTERNAL + "list-keys";
 
-    /** What of the limit for answers is not for keys: the frame of the answer, with a long name. */
+    /** The bytes of an answer that are not for keys: its frame, with a long name. */
     private static final int FRAME_BYTES = 320;
 
     private static final String NO_KEYS = "Keyring is empty (encryption not enabled)";
@@ -137,7 +138,7 @@ final class ClusterKeys implements Keys {
                 Collections.unmodifiableMap(primaryKeys));
     }
 
-    /** Somebody, perhaps this node, asks about keys; any thread. */
+    /** Queues a query about keys, which may be this node's own; any thread. */
     void offer(IncomingQuery query) {
         requests.offer(query);
     }
@@ -201,7 +202,7 @@ final class ClusterKeys implements Keys {
         }
     }
 
-    /** As many keys as fit into an answer, as Serf does it. */
+    /** Lists as many keys as fit into an answer, as Serf does. */
     private KeyMessages.Answer list(Keyring keyring) {
         List<String> keys = new ArrayList<>();
         for (GossipKey key : keyring.keys()) {

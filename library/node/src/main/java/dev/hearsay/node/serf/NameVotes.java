@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose is a name that two processes claim? Serf has the member ask all others where they know the name; it quits if most
- * that answer name another place. We believe it only with evidence, {@link NameVote}, and leave what follows to the
+ * Settles a name that two processes claim. As in Serf, the node asks all members at which address they know its name.
+ * Serf quits if most answers name another address. We require more evidence ({@link NameVote}), and only tell the
  * application. On the loop.
  */
 final class NameVotes {
@@ -38,7 +38,7 @@ final class NameVotes {
         this.driver = context.loop();
     }
 
-    /** Somebody claims a name from another address: asks the others if it is this node's. */
+    /** Starts a vote if the disputed name is this node's. */
     void onConflict(Event.NameConflict conflict, SerfLayer serf) {
         if (!conflict.member().name().equals(context.name())) {
             return;
@@ -70,7 +70,7 @@ final class NameVotes {
         }
     }
 
-    /** Answers a query about a name; false if it is another query. Whoever has the name itself says nothing. */
+    /** Answers a query about a name, unless the name is this node's. Returns false for any other query. */
     boolean answer(ReceivedQuery query) {
         if (!query.name().equals(CONFLICT)) {
             return false;
@@ -92,7 +92,7 @@ final class NameVotes {
                 member.name(), member.address(), ApiConversion.tags(member), status(member), member.versions());
     }
 
-    /** Serf's numbers. */
+    /** Returns Serf's number for the member's status. */
     private static int status(Member member) {
         return switch (ApiConversion.status(member)) {
             case ALIVE, SUSPECT -> 1;

@@ -17,9 +17,12 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A query of this node that waits for answers. Fed on the loop; its listener and its result are reached on the executor, in order. */
+/**
+ * A query of this node that waits for answers. The loop feeds it. Its listener, and then its result, are called in
+ * order on the executor.
+ */
 final class PendingQuery {
-    /** Answers that wait for a slow listener before the oldest is dropped; the result has them all the same. */
+    /** How many answers wait for a slow listener before the oldest is dropped. The result still has all. */
     static final int MAX_PENDING = 4096;
 
     private final Consumer<QueryResult> result;
@@ -74,7 +77,7 @@ final class PendingQuery {
         }
     }
 
-    /** Nobody waits any more. */
+    /** Ends the calls of the listener. */
     void abandon() {
         queue.close();
     }

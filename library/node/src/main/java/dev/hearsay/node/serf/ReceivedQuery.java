@@ -60,7 +60,6 @@ final class ReceivedQuery implements IncomingQuery {
         });
     }
 
-    /** The query, for a log. */
     @Override
     public String toString() {
         return "query '" + name() + "' of '" + from() + "'";

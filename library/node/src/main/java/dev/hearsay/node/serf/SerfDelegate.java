@@ -9,13 +9,12 @@ import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.wire.QueryFilters;
 import java.util.List;
 
-/** Serf above a node: its limits, whom queries mean, and how state is shared. On the loop. */
+/** Gives the core Serf's settings, and matches the filters of queries. On the loop. */
 public final class SerfDelegate implements Delegate {
     private final SerfConfig config;
     private final StateConfig state;
     private final QueryFilters filters = new QueryFilters();
 
-    /** With these limits. */
     public SerfDelegate(SerfConfig config, StateConfig state) {
         this.config = config;
         this.state = state;

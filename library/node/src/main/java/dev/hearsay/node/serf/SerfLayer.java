@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Serf adds to a node: the queries it asks, and Serf's own queries, which the application does not see. On the loop,
- * unless said otherwise.
+ * Runs a node's queries, and answers Serf's internal ones, which the application does not see. On the loop, unless said
+ * otherwise.
  */
 public final class SerfLayer {
     private final FeatureContext context;
@@ -71,7 +71,7 @@ public final class SerfLayer {
 
     private CompletableFuture<QueryResult> ask(Question question, QueryListener listener) {
         CompletableFuture<QueryResult> result = context.promises().make();
-        // Whoever has a listener finds that it has heard everything when the result is there.
+        // With a listener, the future completes only after the listener has heard every answer.
         Consumer<QueryResult> onEnd =
                 listener == QueryListener.SILENT ? all -> context.promises().complete(result, all) : result::complete;
         ask(question, listener, result, onEnd);
@@ -81,8 +81,9 @@ public final class SerfLayer {
     /**
      * Asks the members; any thread.
      *
-     * @param result what a caller waits for: fails if the node refuses the question, and if it fails, the query ends
-     * @param onEnd told what came of it: on the loop if the listener is {@link QueryListener#SILENT}, else after the listener
+     * @param result the caller's future. It fails if the node refuses the question, and its failure ends the query
+     * @param onEnd gets the outcome: on the loop if the listener is {@link QueryListener#SILENT}, otherwise after the
+     *     listener
      */
     void ask(Question question, QueryListener listener, CompletableFuture<?> result, Consumer<QueryResult> onEnd) {
         long number = lastNumber.incrementAndGet();
@@ -107,7 +108,7 @@ public final class SerfLayer {
         }
     }
 
-    /** What the node said, if it is about Serf's layer. Returns the query that concerns the application, or null. */
+    /** Handles an event of Serf's layer. Returns the query in it if that is for the application, otherwise null. */
     public @Nullable IncomingQuery on(Event event) {
         if (event instanceof Event.QueryAcked ack) {
             PendingQuery query = pending.get(ack.number());

@@ -16,13 +16,13 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What the log says of clocks that are wrong: whose, what it shows, and by how much. */
+/** Logs wrong clocks: whose it is, what it shows, and how far off it is. */
 public final class ClockLog {
     private static final Logger log = LoggerFactory.getLogger(ClockLog.class);
 
     private ClockLog() {}
 
-    /** The node's clock is wrong, or right again; returns whether the event is about that. */
+    /** Logs that the node's clock is wrong, or right again. Returns whether the event is about that. */
     public static boolean on(Event event, String node, LongSupplier wallMillis) {
         if (event instanceof Event.StateClockApart apart) {
             Instant clock = Instant.ofEpochMilli(wallMillis.getAsLong());
@@ -55,7 +55,7 @@ public final class ClockLog {
         return false;
     }
 
-    /** Some of the entries that were kept have to wait for the clock. */
+    /** Warns of stored entries that are ahead of the clock, and must wait for it. */
     public static void waiting(Collection<Entry> waiting, int kept, String node, long wallMillis) {
         waiting.stream()
                 .max(Comparator.comparingLong(Entry::time))
@@ -69,7 +69,7 @@ public final class ClockLog {
                         process(last.writer())));
     }
 
-    /** What is wrong with an entry, for "an entry that ...". */
+    /** Returns what is wrong with an entry, to follow "an entry that". */
     public static String wrong(Quarantine.Quarantined what, NavigableMap<EntryId, Entry> entries, long wallMillis) {
         return what.reason() == Quarantine.Reason.AHEAD
                 ? "is stamped " + ahead(what.entry(), wallMillis) + " ahead of this node's clock, which shows "
@@ -85,7 +85,7 @@ public final class ClockLog {
         return time.toSeconds() + " s";
     }
 
-    /** The member whose process has written an entry, if that has ever said who it is: see the facts with an empty key. */
+    /** Names the member whose process wrote an entry, if a fact with an empty key tells. Otherwise names the process. */
     private static String writer(Entry entry, NavigableMap<EntryId, Entry> entries) {
         if (entry.id().kind() == StateKind.FACT) {
             return "'" + entry.id().collection() + "'";

@@ -86,7 +86,7 @@ public final class CollectionSizes {
         return kind >= StateKind.MAP && kind <= StateKind.REGISTER;
     }
 
-    /** A key lasts as long as the entry of any owner. */
+    /** Returns when the other owners' entries of a key end. A key lasts as long as any of them. */
     private static long endAtOtherOwners(EntryId id, NavigableMap<EntryId, Entry> entries) {
         long latest = ABSENT;
         for (Entry other : Views.key(entries, id.kind(), id.collection(), id.key())) {

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Counts how long writes took to come here, in buckets that grow by about the factor two. The loop counts, and any thread reads. */
+/** Counts how long writes took to arrive, in buckets that roughly double. The loop counts, and any thread reads. */
 public final class DelayHistogram {
     private static final List<Long> BOUNDS =
             List.of(1L, 2L, 5L, 10L, 20L, 50L, 100L, 200L, 500L, 1_000L, 2_000L, 5_000L, 10_000L, 20_000L, 60_000L);
@@ -13,7 +13,7 @@ public final class DelayHistogram {
     private static final long[] LIMITS =
             BOUNDS.stream().mapToLong(Long::longValue).toArray();
 
-    /** On the loop, like the next: what was counted since {@link #publish}. A lock for each write would stall the loop's stores. */
+    /** The loop's counts since {@link #publish}. A lock for each write would slow the loop. */
     private final int[] recent = new int[LIMITS.length + 1];
 
     private long recentSum;
@@ -24,7 +24,7 @@ public final class DelayHistogram {
     /** Null after a write. An agent reads each second, and mostly finds no change. */
     private @Nullable Propagation snapshot;
 
-    /** On the loop: a write has come; its writer's clock may be ahead. */
+    /** On the loop: counts a delay, which is negative if the writer's clock is ahead. */
     public void count(long millis) {
         long delay = Math.max(0, millis);
         int bucket = 0;
@@ -46,7 +46,7 @@ public final class DelayHistogram {
         snapshot = null;
     }
 
-    /** What was published so far. */
+    /** Returns the published counts. */
     public synchronized Propagation snapshot() {
         if (snapshot == null) {
             snapshot = new Propagation(BOUNDS, Arrays.stream(counts).boxed().toList(), sum);

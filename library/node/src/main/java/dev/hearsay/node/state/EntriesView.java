@@ -20,13 +20,12 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** What entries say together at one time. Immutable. */
+/** The values of shared state at one time, computed from its entries. Immutable. */
 public final class EntriesView implements StateView {
     private final NavigableMap<EntryId, Entry> entries;
     private final CollectionSizes sizes;
     private final long wallMillis;
 
-    /** What these entries say together at that time. */
     public EntriesView(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes, long wallMillis) {
         this.entries = entries;
         this.sizes = sizes;
@@ -50,7 +49,7 @@ public final class EntriesView implements StateView {
         requireNonNull(type, "type is null");
         SortedSet<String> names = Views.names(entries, type.kind(), wallMillis);
         if (type == StateType.FACT) {
-            // A member may have taken back all that it had said.
+            // A member may have withdrawn all its facts.
             names.removeIf(member -> visibleFacts(member).isEmpty());
         }
         return names;
@@ -122,7 +121,7 @@ public final class EntriesView implements StateView {
         return page;
     }
 
-    /** Adds what belongs to a page; several owners may have an entry of the same key. */
+    /** Adds an item if it belongs to the page, and only once if several owners have its key. */
     private static void offer(List<Item> page, Bytes key, Bytes value, Bytes prefix, @Nullable Bytes after, int limit) {
         boolean again = !page.isEmpty() && page.get(page.size() - 1).key().equals(key);
         boolean behind = after == null || EntryId.first(0, "", key).compareTo(EntryId.first(0, "", after)) > 0;
@@ -152,7 +151,7 @@ public final class EntriesView implements StateView {
         return size;
     }
 
-    /** How many keys or elements a collection has. */
+    /** Returns how many keys or elements a collection has. */
     public int size(int kind, String name) {
         return sizes.of(kind, name, wallMillis);
     }

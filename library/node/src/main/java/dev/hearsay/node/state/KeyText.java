@@ -11,8 +11,8 @@ import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Keys as text. Other programs may write keys that are no UTF-8: each byte that cannot be read becomes one character that cannot be
- * written, U+DC80 to U+DCFF, which no text has by itself. So no two keys look the same, and whoever is shown a key can give it back.
+ * Converts keys to text and back, without loss. Other programs may write keys that are not UTF-8. Each undecodable byte
+ * becomes a lone surrogate, U+DC80 to U+DCFF, which no valid text has. So different keys have different texts.
  */
 public final class KeyText {
     private static final char FIRST_ESCAPE = 0xDC80;
@@ -21,7 +21,7 @@ public final class KeyText {
 
     private KeyText() {}
 
-    /** The text of a key. */
+    /** Returns the text of a key. */
     public static String text(Bytes key) {
         ByteBuffer in = ByteBuffer.wrap(key.toArray());
         CharBuffer out = CharBuffer.allocate(in.remaining());
@@ -40,9 +40,9 @@ public final class KeyText {
     }
 
     /**
-     * The bytes of a key.
+     * Returns the bytes of a key.
      *
-     * @throws IllegalArgumentException if it has half a pair of surrogates that stands for no byte either
+     * @throws IllegalArgumentException for a lone surrogate that stands for no byte
      */
     public static Bytes bytes(String key) {
         if (!hasSurrogate(key)) {
@@ -65,9 +65,9 @@ public final class KeyText {
     }
 
     /**
-     * The same name.
+     * Checks and returns a collection's name.
      *
-     * @throws IllegalArgumentException if it cannot be written in UTF-8: others would know it by another name
+     * @throws IllegalArgumentException if UTF-8 cannot encode it, so that others would see another name
      */
     public static String name(String name) {
         if (hasSurrogate(name)) {

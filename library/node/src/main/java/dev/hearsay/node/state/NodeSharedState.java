@@ -51,7 +51,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's shared state, as its application sees it. */
+/**
+ * A node's shared state, as its application sees it. Reads use the entries that the last turn has published. A write
+ * goes to the core on the loop, and completes when the store has it.
+ */
 public final class NodeSharedState implements State, Feature {
     private static final Logger log = LoggerFactory.getLogger(NodeSharedState.class);
     private static final String FIGURES = "hearsay.state_";
@@ -67,7 +70,7 @@ public final class NodeSharedState implements State, Feature {
     private final List<Watched> watches = new CopyOnWriteArrayList<>();
     private final AtomicLong listenerDropped = new AtomicLong();
 
-    /** On the loop, like the fields below: what watchers hear at the end of the turn. */
+    /** What watchers hear at the end of the turn. On the loop, like the fields below. */
     private final List<Told> said = new ArrayList<>();
 
     @SuppressWarnings("NullAway.Init") // Since begin().
@@ -91,12 +94,15 @@ public final class NodeSharedState implements State, Feature {
     /** Saves entries that are dropped, and says where. */
     private Function<List<Entry>, String> setAside = dropped -> "They are not saved";
 
-    /** What this turn drops, by the reason, and the changes since the first of it: the store learns of them once that is saved. */
+    /**
+     * The entries that this turn drops, by reason. The store learns of the changes since the first only when these are
+     * saved.
+     */
     private final Map<String, List<Entry>> dropped = new LinkedHashMap<>();
 
     private final List<Event.StateChanged> unkept = new ArrayList<>();
 
-    /** Who waits for a comparison with each member, and for the handoff. */
+    /** The futures that wait for a comparison, by member. */
     private final Map<String, List<CompletableFuture<Void>>> comparisons = new LinkedHashMap<>();
 
     private final List<Runnable> afterHandoff = new ArrayList<>();
@@ -105,9 +111,10 @@ public final class NodeSharedState implements State, Feature {
     private final CompletableFuture<Void> firstSync = new CompletableFuture<>();
 
     /**
-     * Nothing yet; {@link #begin} follows.
+     * Makes an empty state. {@link #begin} starts it.
      *
-     * @param store where it is kept; null: nowhere
+     * @param store null for none
+     * @param nodeStats gives the figures of the whole node
      */
     public NodeSharedState(
             FeatureContext context, @Nullable StateStore store, Supplier<Map<String, String>> nodeStats) {
@@ -126,7 +133,7 @@ public final class NodeSharedState implements State, Feature {
 
     // ---- on the loop
 
-    /** The node begins. */
+    /** Restores the stored entries, before the node starts. */
     public void begin(SharedState state, long now, Outbox out) {
         core = state;
         replica = state.replica();
@@ -150,7 +157,7 @@ public final class NodeSharedState implements State, Feature {
         begun = true;
     }
 
-    /** Earlier processes of this node that have written what perhaps nobody else has, and this one. */
+    /** Returns the processes of this node whose writes may exist nowhere else, the present one included. */
     private static Set<Long> alone(List<Entry> kept, Set<Long> writers, long synced, long replica) {
         Set<Long> alone = new LinkedHashSet<>();
         for (Entry entry : kept) {
@@ -162,7 +169,7 @@ public final class NodeSharedState implements State, Feature {
         return alone;
     }
 
-    /** The node says something: returns whether it is about shared state, and nobody else's concern. */
+    /** Handles an event, and returns whether it was about shared state. */
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
             if (!watches.isEmpty()) {
@@ -262,13 +269,13 @@ public final class NodeSharedState implements State, Feature {
         }
     }
 
-    /** The node has stopped; completes when everything is kept. */
+    /** Closes the store, and completes when everything is saved. */
     @Override
     public CompletableFuture<Void> stop() {
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
 
-    /** A turn of the node is over: lets everybody see what has changed, then tells the watchers. */
+    /** Publishes the turn's changes, and then tells the watchers. */
     @Override
     public void onTurnEnd() {
         if (!dropped.isEmpty()) {
@@ -291,7 +298,7 @@ public final class NodeSharedState implements State, Feature {
         }
     }
 
-    /** All entries, with the changes of this turn. */
+    /** Returns all entries, with the changes of this turn. */
     public NavigableMap<EntryId, Entry> entries() {
         return core.entries();
     }
@@ -354,7 +361,7 @@ public final class NodeSharedState implements State, Feature {
         return entries.published();
     }
 
-    /** What there is at this moment. */
+    /** Returns the published values at this moment. */
     EntriesView view() {
         return entries.view(context.loop().wallMillis());
     }
@@ -431,7 +438,7 @@ public final class NodeSharedState implements State, Feature {
                 what.reason().text());
     }
 
-    /** What became of the store and the listeners, by name. */
+    /** Returns the figures of the store and the listeners, by name. */
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         long dropped = listenerDropped.get();
@@ -460,17 +467,13 @@ public final class NodeSharedState implements State, Feature {
     }
 
     /**
-     * What a write gives its caller.
+     * Computes what a write's caller gets.
      *
      * @param <T> the result
      */
     @FunctionalInterface
     interface Result<T> {
-        /**
-         * Says it.
-         *
-         * @param entries that were written
-         */
+        /** Returns the result, given the entries that were written. */
         @Nullable T of(List<Entry> entries, SharedState state, long now);
     }
 
@@ -478,15 +481,15 @@ public final class NodeSharedState implements State, Feature {
         return null;
     }
 
-    /** Whether the write has found anything to change. */
+    /** Returns whether the write has changed anything. */
     static Boolean any(List<Entry> entries, SharedState state, long now) {
         return !entries.isEmpty();
     }
 
     /**
-     * Has the loop write.
+     * Posts a write to the loop.
      *
-     * @param write what; throws {@link IllegalArgumentException} if it cannot be said
+     * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
         CompletableFuture<T> promise = context.promises().make();
@@ -509,8 +512,8 @@ public final class NodeSharedState implements State, Feature {
     }
 
     /**
-     * Gives the loop a turn of the node, and then, if the node has not refused, lets something follow on the loop: what changed has been
-     * published by then. If the node has refused, the promise fails.
+     * Gives the node an input on the loop, and runs the action once its changes are published. If the node refuses the
+     * input, the promise fails instead.
      */
     private void turn(CompletableFuture<?> promise, NodeLoop.Input input, Runnable then) {
         context.loop().command(() -> {
@@ -521,7 +524,7 @@ public final class NodeSharedState implements State, Feature {
     }
 
     /**
-     * One write, and what comes of it.
+     * One write and its result.
      *
      * @param <T> what its caller gets
      */
@@ -549,7 +552,7 @@ public final class NodeSharedState implements State, Feature {
             aheadMillis = written.isEmpty() ? 0 : state.aheadMillis(now);
         }
 
-        /** It has taken place, and is kept, unless that went wrong: tells whoever waits for it. */
+        /** Completes the caller's future, after the store has saved the write or failed to. */
         void complete(@Nullable IOException failure) {
             if (failure != null) {
                 context.promises().fail(promise, failure);

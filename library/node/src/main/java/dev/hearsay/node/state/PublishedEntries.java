@@ -25,7 +25,7 @@ public final class PublishedEntries {
     private volatile Version published = new Version(Collections.emptyNavigableMap(), sizes);
 
     /**
-     * On the loop: something has changed.
+     * On the loop: applies a change.
      *
      * @param entries as they are after the change
      */
@@ -49,12 +49,12 @@ public final class PublishedEntries {
         published = new Version(new SortedView<>(sorted, slots::apply), sizes);
     }
 
-    /** All entries, as of the end of the last turn. */
+    /** Returns all entries, as of the end of the last turn. */
     public NavigableMap<EntryId, Entry> published() {
         return published.entries;
     }
 
-    /** Returns what those entries say at that time. */
+    /** Returns the values of the published entries at that time. */
     public EntriesView view(long wallMillis) {
         Version version = published;
         return new EntriesView(version.entries, version.sizes, wallMillis);

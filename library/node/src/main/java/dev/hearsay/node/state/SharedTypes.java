@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** The shared types as an application has them: reads come from what the node has published, writes go to its loop. */
+/** The typed views of shared state. They read what the node has published, and post writes to its loop. */
 final class SharedTypes {
     private SharedTypes() {}
 
@@ -177,10 +177,10 @@ final class SharedTypes {
     }
 
     /**
-     * The bytes of a value.
+     * Encodes a value.
      *
-     * @param what the parameter in which it was given
-     * @throws IllegalArgumentException if the codec makes none of it
+     * @param what the name of its parameter, for messages
+     * @throws IllegalArgumentException if the codec returns null
      */
     private static <V> Bytes encode(Codec<V> codec, String what, V value) {
         byte[] bytes = codec.encode(requireNonNull(value, () -> what + " is null"));
@@ -199,7 +199,7 @@ final class SharedTypes {
         }
     }
 
-    /** Those that are understood. */
+    /** Returns the values that the codec can decode. */
     private static <V> List<V> decodeAll(Codec<V> codec, Collection<byte[]> values) {
         List<V> all = new ArrayList<>(values.size());
         for (byte[] value : values) {
@@ -212,9 +212,9 @@ final class SharedTypes {
     }
 
     /**
-     * In milliseconds; what is left over counts as a whole one, since 0 means for good.
+     * Converts to milliseconds, rounding up, because 0 means no expiry.
      *
-     * @throws IllegalArgumentException if it is too long to be counted
+     * @throws IllegalArgumentException if the time is too long
      */
     private static long millis(Duration timeToLive) {
         try {
@@ -225,7 +225,8 @@ final class SharedTypes {
             return timeToLive.equals(Duration.ofMillis(millis)) ? millis : millis + 1;
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
-                    "time to live of " + timeToLive + " is too long: must be less than 2^63 ms; zero is for good", e);
+                    "time to live of " + timeToLive + " is too long: must be less than 2^63 ms; zero means no expiry",
+                    e);
         }
     }
 }

@@ -16,21 +16,19 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Turns what happened to entries into what happened to the shared types: what an application would see in two reads. On the loop.
- */
+/** Turns changes of entries into the changes that an application would see between two reads. On the loop. */
 public final class StateChanges {
     private static final StateType[] TYPES = StateType.values();
 
     private final long replica;
 
-    /** @param replica this process among all that write */
+    /** @param replica this process's id as a writer */
     public StateChanges(long replica) {
         this.replica = replica;
     }
 
     /**
-     * Says what changes with that event.
+     * Reports the changes that an event makes.
      *
      * @param entries as they are after it
      */
@@ -45,12 +43,15 @@ public final class StateChanges {
             case StateKind.MAP, StateKind.COUNTER, StateKind.REGISTER ->
                 tell(subject, value(event.before()), value(event.after()), told);
             default -> {
-                // A later version's: nobody here could read it.
+                // A kind of a later release, which nobody here can read.
             }
         }
     }
 
-    /** Only what the present incarnation of a member says counts; the entry with the empty key says which that is. */
+    /**
+     * Reports changes of facts. Only those of a member's present process count, which the entry with the empty key
+     * names.
+     */
     private void tellFacts(
             Event.StateChanged event, Entry subject, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         String member = subject.id().collection();
@@ -76,7 +77,7 @@ public final class StateChanges {
                 : null;
     }
 
-    /** An element is in a set as long as anybody has added it. */
+    /** Reports a change of a set. An element is in it as long as any member's addition stands. */
     private void tellElement(
             Event.StateChanged event, Entry subject, NavigableMap<EntryId, Entry> entries, Consumer<StateChange> told) {
         EntryId id = subject.id();
@@ -94,7 +95,7 @@ public final class StateChanges {
         }
     }
 
-    /** A tombstone that is dropped changes nothing that anybody could see. */
+    /** Reports a change, unless it is invisible, like the dropping of a tombstone. */
     private void tell(Entry subject, @Nullable Bytes before, @Nullable Bytes after, Consumer<StateChange> told) {
         if (before == null && after == null) {
             return;

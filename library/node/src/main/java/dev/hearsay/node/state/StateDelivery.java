@@ -4,9 +4,9 @@ import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Brings one listener what happens, and tells it what it missed. */
+/** Calls one state listener, and tells it how many changes it has missed. */
 final class StateDelivery {
-    /** Something to tell. */
+    /** One call of the listener. */
     @FunctionalInterface
     interface Told {
         void to(StateListener listener);
@@ -32,15 +32,15 @@ final class StateDelivery {
     private final AtomicLong dropped;
     private long told;
 
-    /** @param dropped grows with what the listener misses */
+    /** @param dropped counts the calls that the listener misses */
     StateDelivery(StateListener listener, AtomicLong dropped) {
         this.listener = listener;
         this.dropped = dropped;
     }
 
     /**
-     * Tells it. A gap is told behind what follows it: what was dropped is older than what still comes, but may be newer than what is being
-     * told while it happens; so whoever reads everything anew when it hears of a gap ends with the latest.
+     * Makes the call, and then reports a gap if there is one. The gap comes second because a change may be dropped
+     * during the call. A listener that reads everything again after a gap thus ends with the latest state.
      */
     void tell(Told what) {
         try {

@@ -28,7 +28,6 @@ public final class StateLog {
     private final LogLimit fetchLines = new LogLimit();
     private final List<Entry> returned = new ArrayList<>();
 
-    /** The log of the node with that name. */
     public StateLog(String node, StateConfig config) {
         this.node = node;
         this.config = config;

@@ -10,39 +10,39 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Where a driver keeps the shared state of its node beyond the process. On the loop, unless said otherwise. */
+/** Keeps a node's shared state across restarts. A driver supplies it. On the loop, unless said otherwise. */
 public interface StateStore {
-    /** What was kept, once: the store does not remember it any longer. */
+    /** Returns the stored entries, once, so that they do not stay in memory twice. */
     List<Entry> takeEntries();
 
-    /** Earlier processes of this node that have written what perhaps nobody else has. */
+    /** Returns the earlier processes of this node whose writes may exist nowhere else. */
     Set<Long> writtenBy();
 
-    /** The stamp up to which another member had everything; 0 if that is not known. */
+    /** Returns the stamp up to which another member had everything; 0 if that is not known. */
     long synced();
 
-    /** The node has taken over what was kept, and those write now what perhaps nobody else has. */
+    /** Starts to store changes. The writers are the processes whose writes may exist nowhere else. */
     void begin(Set<Long> writers);
 
     /**
-     * A write is about to be done.
+     * Checks that the store can take an own write.
      *
-     * @throws IllegalStateException if it could not be kept
+     * @throws IllegalStateException if it cannot
      */
     void admit();
 
-    /** An entry has changed; null if it is no longer there. */
+    /** Stores a change. The entry is null if it was dropped. */
     void changed(EntryId id, @Nullable Entry after);
 
-    /** Another member has everything up to that stamp. */
+    /** Records that another member has everything up to that stamp. */
     void synced(long stamp);
 
-    /** Calls when everything is kept that has changed until now, with what went wrong, or null. */
+    /** Calls back when all changes so far are stored: with null, or with the failure. */
     void whenKept(Consumer<@Nullable IOException> done);
 
-    /** Completes when everything is kept; nothing is from then on. */
+    /** Stores the remaining changes, and closes. */
     CompletableFuture<Void> close();
 
-    /** What became of it, by name; any thread. */
+    /** Returns the store's figures by name; any thread. */
     Map<String, Long> figures();
 }

@@ -1,6 +1,6 @@
 /**
- * What entries of shared state mean to an application: an immutable map of them that the node's loop publishes and any thread reads, the
- * values in it, and what a listener hears of a change. {@link dev.hearsay.node.state.NodeSharedState} puts it together.
+ * Shared state as an application sees it: typed views, listeners, backups, and the way to a driver's store. Start with
+ * {@link dev.hearsay.node.state.NodeSharedState}.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

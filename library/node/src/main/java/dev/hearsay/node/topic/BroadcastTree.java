@@ -14,6 +14,8 @@ import java.util.Map;
  * range, and the latest one makes up for all that were lost.
  */
 final class BroadcastTree {
+
+    /** Messages within this time share one announcement. A guess. */
     private static final long ANNOUNCE_PAUSE_NANOS = 10_000_000;
 
     /** How much younger than it is a message may look, after it has waited in the socket of a paused process. */

@@ -25,6 +25,8 @@ import org.slf4j.LoggerFactory;
 public final class Directory {
     private static final Logger log = LoggerFactory.getLogger(Directory.class);
     private static final String PREFIX = "hearsay.topic/";
+
+    /** The pause before a refused fact is written again. A guess. */
     private static final long RETRY_NANOS = 250_000_000;
 
     /** A session stays below 2^53, which JSON readers hold exactly. */

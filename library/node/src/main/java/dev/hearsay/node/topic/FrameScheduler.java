@@ -17,7 +17,11 @@ import java.util.function.Consumer;
  * position in each log instead of a queue.
  */
 final class FrameScheduler {
+
+    /** About one piece of a frame, so that streams take turns soon. */
     private static final int MAX_QUEUED_BYTES = 64 << 10;
+
+    /** The pause before a failed link is opened again. A guess. */
     private static final long RETRY_NANOS = 500_000_000;
 
     private final NodeLoop loop;

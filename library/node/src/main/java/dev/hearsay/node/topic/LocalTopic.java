@@ -18,7 +18,9 @@ final class LocalTopic {
     /** Beyond this, an ended stream is forgotten. If none has ended, frames of a new one are dropped. */
     static final int MAX_STREAMS = 4096;
 
+    /** How long messages stay for repair, and how long the history of an ended stream stays. Both are guesses. */
     private static final long REPAIR_NANOS = Duration.ofMinutes(5).toNanos();
+
     private static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
 
     /** A listener, and the first message that it wants of each stream. */

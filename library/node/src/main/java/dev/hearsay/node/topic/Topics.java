@@ -25,6 +25,7 @@ public final class Topics implements Links.Receiver {
     /** Beyond this, the longest unused topic without listeners is forgotten, with its history. */
     private static final int MAX_TOPICS = 2 * Topic.MAX_SUBSCRIPTIONS;
 
+    /** How often old messages are dropped and announcements repeated. A guess. */
     private static final long SWEEP_NANOS = 30_000_000_000L;
 
     /** Hears once how publishing has ended. */
