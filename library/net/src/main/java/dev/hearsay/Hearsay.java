@@ -23,6 +23,7 @@ import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.node.join.Seed;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
@@ -36,8 +37,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,8 +67,7 @@ public final class Hearsay {
 
     /** Settings of a node, each with a default. Not thread-safe. */
     public static final class Builder {
-        /** An IPv6 address without brackets has several colons, and so no port. */
-        private static final Pattern HOST_AND_PORT = Pattern.compile("(\\[.*]|[^:]*):([^:]*)");
+        private static final int NO_PORT = -1;
 
         private final NodeSettings settings = new NodeSettings();
         private @Nullable String name;
@@ -98,11 +96,9 @@ public final class Hearsay {
          * @throws IllegalArgumentException if the port is not 0 to 65535
          */
         public Builder bind(String host) {
-            Matcher withPort =
-                    HOST_AND_PORT.matcher(requireNonNull(host, "host is null").strip());
-            if (withPort.matches()) {
-                return bind(
-                        withPort.group(1).isEmpty() ? "0.0.0.0" : withPort.group(1), port("bind", withPort.group(2)));
+            HostPort address = split("bind", host);
+            if (address.port() != NO_PORT) {
+                return bind(address.host().isEmpty() ? "0.0.0.0" : address.host(), address.port());
             }
             settings.bindHost = host;
             return this;
@@ -128,10 +124,9 @@ public final class Hearsay {
          * here stays.
          */
         public Builder advertise(String host) {
-            Matcher withPort =
-                    HOST_AND_PORT.matcher(requireNonNull(host, "host is null").strip());
-            if (withPort.matches() && !withPort.group(1).isEmpty()) {
-                return advertise(withPort.group(1), port("advertise", withPort.group(2)));
+            HostPort address = split("advertise", host);
+            if (address.port() != NO_PORT && !address.host().isEmpty()) {
+                return advertise(address.host(), address.port());
             }
             settings.advertiseHost = host;
             return this;
@@ -499,20 +494,22 @@ public final class Hearsay {
         }
 
         private static String withoutPort(String what, String host) {
-            if (HOST_AND_PORT
-                    .matcher(requireNonNull(host, "host is null").strip())
-                    .matches()) {
+            if (split(what, host).port() != NO_PORT) {
                 throw new IllegalArgumentException(
                         what + " host is '" + host + "': must have no port if the port is given separately");
             }
             return host;
         }
 
-        private static int port(String what, String digits) {
-            if (!digits.matches("[0-9]{1,5}")) {
-                throw new IllegalArgumentException(what + " port is '" + digits + "': must be 0 to 65535");
+        private static HostPort split(String what, String host) {
+            try {
+                return HostPort.parse(requireNonNull(host, "host is null").strip(), NO_PORT);
+            } catch (HostPort.BadPort e) {
+                throw new IllegalArgumentException(what + " port is '" + e.written + "': must be 0 to 65535", e);
+            } catch (IllegalArgumentException malformed) {
+                // start() reports it, like any host that cannot be resolved.
+                return new HostPort(host, NO_PORT);
             }
-            return port(what, Integer.parseInt(digits));
         }
 
         private static int port(String what, int port) {

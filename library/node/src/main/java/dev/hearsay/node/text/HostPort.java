@@ -9,7 +9,7 @@ import java.net.InetSocketAddress;
  * {@code ipv6}. An IPv6 address is kept in its shortest form, so {@code [FD00:0::1]:80} prints as {@code [fd00::1]:80}.
  *
  * @param host a name, or an IP address without brackets; empty if none was written
- * @param port 0 to 65535
+ * @param port 0 to 65535, or the caller's default
  */
 public record HostPort(String host, int port) {
     /**
