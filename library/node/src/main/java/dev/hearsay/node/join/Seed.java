@@ -49,7 +49,7 @@ public record Seed(String text, String host, int port) {
     public static Seed parse(String text, int defaultPort) {
         HostPort address;
         try {
-            address = HostPort.parse(text.substring(text.indexOf('/') + 1).strip(), defaultPort)
+            address = HostPort.parse(text.substring(text.indexOf('/') + 1).strip(), -1)
                     .requireHost();
         } catch (HostPort.BadPort e) {
             throw badPort(text, e.written);
@@ -63,7 +63,7 @@ public record Seed(String text, String host, int port) {
         if (address.port() == 0) {
             throw badPort(text, "0");
         }
-        return new Seed(text, address.host(), address.port());
+        return new Seed(text, address.host(), address.port() < 0 ? defaultPort : address.port());
     }
 
     /** Returns the address's bytes if the host is an IP literal, otherwise null. */
