@@ -15,7 +15,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Runs {@code src/test/transcripts/*.txt}. A line {@code > command} is run ({@link Script}); the indented lines below it
- * are what the node did. {@code mvn -pl core test -Dtranscripts.rewrite=true} writes what it does now: review the diff.
+ * are what the node did. {@code mvn -pl :hearsay-core test -Dtranscripts.rewrite=true} writes what it does now: review the diff.
  */
 class TranscriptTest {
     private static final Path FOLDER = Path.of("src/test/transcripts");

@@ -71,7 +71,7 @@ record SparkSubmit(Path program, Path jar) {
             }
         }
         throw new SweepException("there is no " + beside + " and no " + built
-                + ": build it with 'mvn -pl sim-spark -am package -DskipTests', or set " + JAR_VARIABLE);
+                + ": build it with 'mvn -pl :hearsay-sim-spark -am package -DskipTests', or set " + JAR_VARIABLE);
     }
 
     /** Where the jar is that this class was loaded from. */
