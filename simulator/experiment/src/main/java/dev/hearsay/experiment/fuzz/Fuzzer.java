@@ -3,12 +3,16 @@ package dev.hearsay.experiment.fuzz;
 import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,15 +30,22 @@ public final class Fuzzer {
 
     private final Runner runner;
     private final Plan plan;
+    private final Consumer<Finding> found;
 
     private final Object lock = new Object();
-    private final Map<String, Finding> findings = new TreeMap<>();
+    private final Map<String, Finding> findings = new LinkedHashMap<>();
+
+    /** The places of the scenarios that are running. */
+    private final NavigableSet<Long> running = new TreeSet<>();
+
+    /** Failures by place, until all earlier scenarios have ended: one of those may fail in the same way. */
+    private final NavigableMap<Long, Finding> waiting = new TreeMap<>();
+
     private final long begun = System.nanoTime();
     private long next;
     private long runs;
     private double seconds;
     private long inputs;
-    private long lowest = Long.MAX_VALUE;
     private boolean broken;
 
     /**
@@ -92,6 +103,17 @@ public final class Fuzzer {
 
     /** Scenarios are run by that. */
     public Fuzzer(Runner runner, Plan plan) {
+        this(runner, plan, finding -> {});
+    }
+
+    /**
+     * Also tells each finding of the result as soon as all earlier scenarios have ended.
+     *
+     * @param found is called in order, one call at a time, in the fuzzer's threads; the others wait for it. An {@link
+     *     UncheckedIOException} from it ends {@link #run}
+     */
+    public Fuzzer(Runner runner, Plan plan, Consumer<Finding> found) {
+        this.found = found;
         this.runner = runner;
         this.plan = plan;
     }
@@ -136,6 +158,9 @@ public final class Fuzzer {
             } catch (TimeoutException e) {
                 progress.accept(state());
             } catch (ExecutionException e) {
+                if (e.getCause() instanceof UncheckedIOException unsaved) {
+                    throw unsaved;
+                }
                 throw new IllegalStateException("a run ended in an error that is none of the scenario's", e.getCause());
             }
         }
@@ -149,10 +174,7 @@ public final class Fuzzer {
 
     private List<Finding> told() {
         synchronized (lock) {
-            return findings.values().stream()
-                    .filter(finding -> plan.keepGoing() || finding.number() == lowest)
-                    .sorted((one, other) -> Long.compare(one.number(), other.number()))
-                    .toList();
+            return List.copyOf(findings.values());
         }
     }
 
@@ -177,8 +199,12 @@ public final class Fuzzer {
         synchronized (lock) {
             boolean late = !plan.time().isZero()
                     && System.nanoTime() - begun > plan.time().toNanos();
-            boolean found = !plan.keepGoing() && !findings.isEmpty();
-            return broken || late || found || next >= plan.runs() ? -1 : next++;
+            boolean enough = !plan.keepGoing() && !(findings.isEmpty() && waiting.isEmpty());
+            if (broken || late || enough || next >= plan.runs()) {
+                return -1;
+            }
+            running.add(next);
+            return next++;
         }
     }
 
@@ -187,12 +213,14 @@ public final class Fuzzer {
             runs++;
             seconds += outcome.seconds();
             inputs += outcome.inputs();
-            Optional<Failure> failure = outcome.failure();
-            if (failure.isPresent()) {
-                // A run that began earlier may end later: the least number counts, whatever the threads did.
-                Finding finding = new Finding(place, text, seed, failure.get());
-                findings.merge(failure.get().kind(), finding, (a, b) -> a.number() <= b.number() ? a : b);
-                lowest = Math.min(lowest, place);
+            running.remove(place);
+            outcome.failure().ifPresent(failure -> waiting.put(place, new Finding(place, text, seed, failure)));
+            while (!waiting.isEmpty() && running.lower(waiting.firstKey()) == null) {
+                Finding finding = waiting.pollFirstEntry().getValue();
+                if ((plan.keepGoing() || findings.isEmpty())
+                        && findings.putIfAbsent(finding.failure().kind(), finding) == null) {
+                    found.accept(finding);
+                }
             }
         }
     }

@@ -3,16 +3,15 @@ package dev.hearsay.agent.cli.sim;
 import dev.hearsay.agent.Terminal;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
-import dev.hearsay.experiment.fuzz.Finding;
-import dev.hearsay.experiment.fuzz.FindingFiles;
 import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.RandomScenario;
-import dev.hearsay.experiment.fuzz.Reducer;
+import dev.hearsay.experiment.fuzz.Runner;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.run.Metric.Unit;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -52,7 +51,6 @@ final class SimFuzzCommand extends SimTask {
     private static final int DEFAULT_RUNS = 1_000;
     private static final int MOST_MINUTES = 100_000;
     private static final int MOST_THREADS = 1_024;
-    private static final int MOST_REDUCING_RUNS = 5_000;
 
     /** A seed that can be typed. */
     private static final int SEEDS = 1_000_000;
@@ -95,7 +93,7 @@ final class SimFuzzCommand extends SimTask {
     @Option(
             names = "-keep-going",
             order = 6,
-            description = "Goes on after the first failure, and keeps one for each kind.")
+            description = "Goes on after the first failure, and reports the first of each kind as it is found.")
     private boolean keepGoing;
 
     @Option(
@@ -123,8 +121,15 @@ final class SimFuzzCommand extends SimTask {
     @Parameters(arity = "0..*", hidden = true)
     private final List<String> words = new ArrayList<>();
 
+    private final Runner runner;
+
     SimFuzzCommand(PrintStream out, PrintStream err) {
+        this(out, err, new SimulatorRunner());
+    }
+
+    SimFuzzCommand(PrintStream out, PrintStream err, Runner runner) {
         super(out, err);
+        this.runner = runner;
     }
 
     @Override
@@ -137,20 +142,19 @@ final class SimFuzzCommand extends SimTask {
         }
         out.println("Seed " + plan.seed() + ", at most " + plan.members() + " members");
         try (FuzzLine line = new FuzzLine(err, Terminal.err(), plan.runs(), System::nanoTime)) {
-            SimulatorRunner runner = new SimulatorRunner();
-            Fuzzer.Result result = new Fuzzer(runner, plan).run(line::at);
-            int number = 0;
-            for (Finding finding : result.findings()) {
-                Reducer.Reduced reduced = Reducer.reduce(
-                        runner, finding, reducing, reducing.isZero() ? 0 : MOST_REDUCING_RUNS, line::reducing);
-                Path file = FindingFiles.write(kept, ++number, finding, reduced);
-                line.clear();
-                out.println();
-                out.print(FindingFiles.text(file.toString(), finding, reduced));
-            }
+            FuzzFindings findings = new FuzzFindings(runner, reducing, kept, out, line);
+            Fuzzer.Result result = new Fuzzer(runner, plan, findings::save).run(state -> {
+                if (keepGoing) {
+                    findings.report();
+                }
+                line.at(state);
+            });
+            findings.report();
             line.clear();
             out.println(summary(result));
             return result.findings().isEmpty() ? PASSED : FAILED;
+        } catch (UncheckedIOException e) {
+            throw new IOException(e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw (IOException) new InterruptedIOException("interrupted").initCause(e);

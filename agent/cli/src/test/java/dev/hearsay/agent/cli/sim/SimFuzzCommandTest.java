@@ -1,11 +1,15 @@
 package dev.hearsay.agent.cli.sim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.cli.Cli;
+import dev.hearsay.experiment.fuzz.Failure;
 import dev.hearsay.experiment.fuzz.Fuzzer;
+import dev.hearsay.experiment.fuzz.Outcome;
+import dev.hearsay.experiment.fuzz.Runner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,10 +18,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class SimFuzzCommandTest {
     @TempDir
@@ -66,6 +75,39 @@ class SimFuzzCommandTest {
         assertEquals(1, run(flag));
         String said = err.toString(StandardCharsets.UTF_8);
         assertTrue(said.startsWith(expected), said);
+    }
+
+    @Test
+    void aFindingIsSavedAtOnceAndReportedWhileTheRunGoesOn() throws Exception {
+        CountDownLatch printed = new CountDownLatch(1);
+        PrintStream watched = new PrintStream(out, true, StandardCharsets.UTF_8) {
+            @Override
+            public void print(String text) {
+                super.print(text);
+                if (text.contains("To see it again")) {
+                    printed.countDown();
+                }
+            }
+        };
+        AtomicInteger runs = new AtomicInteger();
+        Runner failing = (scenario, seed) -> {
+            if (runs.incrementAndGet() == 2) {
+                assertTrue(Files.exists(folder.resolve("finding-1.yaml")), "saved before the next scenario");
+                assertTrue(assertDoesNotThrow(() -> printed.await(1, TimeUnit.MINUTES)), "printed before the end");
+            }
+            String kind = runs.get() < 3 ? "lost" : "doubled";
+            return new Outcome(Optional.of(new Failure(kind, kind, 1, "")), 1, 1);
+        };
+        SimFuzzCommand command = new SimFuzzCommand(watched, watched, failing);
+        new CommandLine(command).parseArgs("-keep-going", "-runs=4", "-threads=1", "-reduce=0", "-out=" + folder);
+
+        assertEquals(2, command.run());
+
+        assertTrue(Files.readString(folder.resolve("finding-1.yaml")).startsWith("# lost\n"));
+        assertTrue(Files.readString(folder.resolve("finding-2.yaml")).startsWith("# doubled\n"));
+        String text = out.toString(StandardCharsets.UTF_8);
+        assertEquals(3, text.split("To see it again", -1).length, text);
+        assertTrue(text.endsWith("2 kinds of failures, in " + folder + "\n"), text);
     }
 
     @Test

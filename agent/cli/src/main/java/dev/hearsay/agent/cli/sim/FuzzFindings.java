@@ -1,0 +1,65 @@
+package dev.hearsay.agent.cli.sim;
+
+import dev.hearsay.experiment.fuzz.Finding;
+import dev.hearsay.experiment.fuzz.FindingFiles;
+import dev.hearsay.experiment.fuzz.Reducer;
+import dev.hearsay.experiment.fuzz.Runner;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** Saves each finding at once, so that a stopped run loses none, and later replaces it with the reduced scenario. */
+final class FuzzFindings {
+    private static final int MOST_REDUCING_RUNS = 5_000;
+
+    private final Runner runner;
+    private final Duration reducing;
+    private final Path folder;
+    private final PrintStream out;
+    private final FuzzLine line;
+    private final List<Finding> saved = new CopyOnWriteArrayList<>();
+    private int reported;
+
+    FuzzFindings(Runner runner, Duration reducing, Path folder, PrintStream out, FuzzLine line) {
+        this.runner = runner;
+        this.reducing = reducing;
+        this.folder = folder;
+        this.out = out;
+        this.line = line;
+    }
+
+    /** Writes the finding as it is. Any thread may call this, one at a time. */
+    void save(Finding finding) {
+        write(
+                saved.size() + 1,
+                finding,
+                new Reducer.Reduced(finding.text(), finding.seed(), finding.failure(), 0, false));
+        saved.add(finding);
+    }
+
+    /** Reduces, rewrites and prints the findings that were saved since the last call. */
+    void report() {
+        while (reported < saved.size()) {
+            Finding finding = saved.get(reported++);
+            Reducer.Reduced reduced = Reducer.reduce(
+                    runner, finding, reducing, reducing.isZero() ? 0 : MOST_REDUCING_RUNS, line::reducing);
+            Path file = write(reported, finding, reduced);
+            line.clear();
+            out.println();
+            out.print(FindingFiles.text(file.toString(), finding, reduced));
+            out.flush();
+        }
+    }
+
+    private Path write(int number, Finding finding, Reducer.Reduced reduced) {
+        try {
+            return FindingFiles.write(folder, number, finding, reduced);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
