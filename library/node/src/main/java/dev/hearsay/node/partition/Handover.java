@@ -203,12 +203,16 @@ final class Handover {
         return new Inventory(asked.keyspace(), map.version(), items, others, host.name(), silent);
     }
 
-    CompletableFuture<byte[]> onTake(Inventory request) {
+    CompletableFuture<byte[]> onTake(String from, Inventory request) {
         if (request.keyspace() == Inventory.keyspace(map) && request.items().size() == 1) {
             Inventory.Item wanted = request.items().get(0);
             int partition = wanted.partition();
-            if (holdings.item(partition).lineage().equals(wanted.lineage()) && !map.owns(host.name(), partition)) {
-                return holdings.release(partition).thenApply(Transfers::grant);
+            // Whoever saw this node working must look again if another member has taken the state since.
+            boolean overtaken = wanted.active() && holdings.givenToOther(partition, from);
+            if (holdings.item(partition).lineage().equals(wanted.lineage())
+                    && !map.owns(host.name(), partition)
+                    && !overtaken) {
+                return holdings.give(partition, from).thenApply(Transfers::grant);
             }
         }
         return CompletableFuture.completedFuture(new byte[0]);

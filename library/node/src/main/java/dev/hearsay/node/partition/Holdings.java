@@ -38,6 +38,9 @@ final class Holdings {
         /** Null while the application works on the partition. */
         @Nullable CompletableFuture<byte[]> state;
 
+        /** The last member that was given the state. */
+        @Nullable String taker;
+
         int unanswered;
 
         Holding(Lineage lineage) {
@@ -89,6 +92,7 @@ final class Holdings {
     void adopt(Holdings earlier) {
         for (int partition : earlier.partitions()) {
             Holding holding = new Holding(earlier.item(partition).lineage());
+            holding.taker = requireNonNull(earlier.holdings.get(partition)).taker;
             holding.state = earlier.release(partition);
             holdings.put(partition, holding);
         }
@@ -144,6 +148,20 @@ final class Holdings {
                             host.messages().timeout().toNanos());
         }
         return state;
+    }
+
+    /** Releases the partition for a member that is about to acquire it. */
+    CompletableFuture<byte[]> give(int partition, String taker) {
+        Holding holding = holdings.get(partition);
+        if (holding != null) {
+            holding.taker = taker;
+        }
+        return release(partition);
+    }
+
+    boolean givenToOther(int partition, String member) {
+        Holding holding = holdings.get(partition);
+        return holding != null && holding.taker != null && !holding.taker.equals(member);
     }
 
     /** Releases the partition and forgets this state of it. */

@@ -85,6 +85,10 @@ record Inventory(int keyspace, long version, List<Item> items, List<String> peer
         return new Inventory(keyspace, version, items, peers, member, silentMembers);
     }
 
+    String senderOr(String carrier) {
+        return sender.isEmpty() ? carrier : sender;
+    }
+
     static int keyspace(PartitionMap map) {
         return switch (map.settings().keyHash()) {
             case DEFAULT -> map.count();

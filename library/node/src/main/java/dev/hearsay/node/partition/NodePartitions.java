@@ -109,10 +109,13 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private void register(String name) {
         handle(Routes.INVENTORY, name, (handover, request) -> {
             Inventory asked = Inventory.CODEC.decode(request.payload());
-            String from = asked.sender().isEmpty() ? request.from() : asked.sender();
-            return CompletableFuture.completedFuture(Inventory.CODEC.encode(handover.onInventory(from, asked)));
+            return CompletableFuture.completedFuture(
+                    Inventory.CODEC.encode(handover.onInventory(asked.senderOr(request.from()), asked)));
         });
-        handle(Routes.TAKE, name, (handover, request) -> handover.onTake(Inventory.CODEC.decode(request.payload())));
+        handle(Routes.TAKE, name, (handover, request) -> {
+            Inventory asked = Inventory.CODEC.decode(request.payload());
+            return handover.onTake(asked.senderOr(request.from()), asked);
+        });
         handle(KeyCall.REQUEST, name, Handover::onRequest);
     }
 

@@ -25,6 +25,7 @@ import java.util.function.Function;
  *
  * <p>Some members cannot be asked: a silent one, or those that a starting node has not met. A partition still moves
  * then if a peer is found working on it, because nobody else can be.
+ * A silent member may have found it so too, and the peer refuses whichever of the two comes second.
  */
 final class Round {
 

@@ -16,10 +16,17 @@ final class Transfers {
     private final Host host;
     private final String handover;
     private final Routes routes;
-    private final Map<Integer, Map<Source, CompletableFuture<byte[]>>> transfers = new LinkedHashMap<>();
+    private final Map<Integer, Map<Source, Transfer>> transfers = new LinkedHashMap<>();
 
     /** A member's state of one lineage never changes once it is released. */
     private record Source(String member, Lineage lineage) {}
+
+    /** @param seen the item when it was first asked for. A repeated request must not hide that it was active then */
+    private record Transfer(Inventory.Item seen, CompletableFuture<byte[]> reply) {
+        boolean refused() {
+            return reply.isDone() && !reply.isCompletedExceptionally() && reply.join().length == 0;
+        }
+    }
 
     Transfers(Host host, String handover, Routes routes) {
         this.host = host;
@@ -36,15 +43,13 @@ final class Transfers {
     CompletableFuture<byte[]> take(String member, PartitionMap map, Inventory.Item item) {
         return transfers
                 .computeIfAbsent(item.partition(), any -> new HashMap<>())
-                .compute(
-                        new Source(member, item.lineage()),
-                        (source, before) -> before == null || before.isCompletedExceptionally()
-                                ? request(member, new Inventory(map, List.of(item)))
-                                : before);
-    }
-
-    private CompletableFuture<byte[]> request(String member, Inventory wanted) {
-        return routes.request(member, Routes.TAKE + handover, Inventory.CODEC.encode(wanted))
+                .compute(new Source(member, item.lineage()), (source, before) -> {
+                    if (before == null || before.refused()) {
+                        return request(member, map, item);
+                    }
+                    return before.reply.isCompletedExceptionally() ? request(member, map, before.seen) : before;
+                })
+                .reply
                 .thenApply(reply -> {
                     if (reply.length == 0) {
                         throw Peers.otherMap(member);
@@ -53,10 +58,15 @@ final class Transfers {
                 });
     }
 
-    /** Returns whether this node has asked the member for this state. */
+    private Transfer request(String member, PartitionMap map, Inventory.Item item) {
+        Inventory wanted = new Inventory(map, List.of(item)).from(host.name(), List.of());
+        return new Transfer(item, routes.request(member, Routes.TAKE + handover, Inventory.CODEC.encode(wanted)));
+    }
+
+    /** Returns whether this node has asked the member for this state, and was not refused. */
     boolean begun(String member, Inventory.Item item) {
-        Map<Source, CompletableFuture<byte[]>> sources = transfers.get(item.partition());
-        return sources != null && sources.containsKey(new Source(member, item.lineage()));
+        Transfer transfer = transfers.getOrDefault(item.partition(), Map.of()).get(new Source(member, item.lineage()));
+        return transfer != null && !transfer.refused();
     }
 
     void onAcquired(int partition) {

@@ -42,6 +42,23 @@ class PartitionFailoverTest {
         shards.assertSettlesWithoutFaults(ofSeconds(30));
     }
 
+    /** The paused member has the answers to its survey when it wakes, and they show the leaving one as the holder. */
+    @SimulatedTest(nodes = 4, seeds = 3)
+    void aMemberThatPausesBeforeItTakesAPartitionDoesNotDoubleIt(SimulatedClustersBuilder builder) {
+        Shards shards = new Shards(builder.network(Network.fixed(Duration.ofMillis(30)))).begin(4);
+        SimulatedClusters clusters = shards.clusters;
+        Partitions paused = shards.maps.get(3);
+        Set<Integer> moving = Set.copyOf(shards.held.get(1));
+        shards.maps.remove(1);
+        var unused = clusters.cluster(1).leave();
+        clusters.await(() -> paused.map().members().size() == 3, LONG);
+        List<Integer> wanted = paused.mine().stream().filter(moving::contains).toList();
+        clusters.pause(3);
+        clusters.await(() -> !shards.held.get(1).containsAll(wanted), LONG);
+        clusters.resume(3);
+        shards.assertSettlesWithoutFaults(ofSeconds(30));
+    }
+
     @SimulatedTest(nodes = 5, seeds = 5)
     void aShortSplitDoublesNothing(SimulatedClustersBuilder builder) {
         Shards shards = new Shards(builder).begin(5);
