@@ -2,6 +2,7 @@ package dev.hearsay.spring.rolling;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
@@ -29,6 +30,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -52,6 +55,7 @@ class CounterApplication {
     static final String SERVICE = "counter";
     static final String FAULTS = "faults";
 
+    private static final Logger log = LoggerFactory.getLogger(CounterApplication.class);
     private static final Codec<Long> NUMBER = Codec.of(
             number -> ByteBuffer.allocate(Long.BYTES).putLong(number).array(),
             bytes -> ByteBuffer.wrap(bytes).getLong());
@@ -107,7 +111,12 @@ class CounterApplication {
     }
 
     private static void fault(String what) {
-        append(FAULTS, Codec.TEXT.encode(System.getProperty("hearsay.name") + ": " + what + "\n"));
+        note(FAULTS, what);
+    }
+
+    private static void note(String file, String what) {
+        log.warn(what);
+        append(file, Codec.TEXT.encode(System.getProperty("hearsay.name") + ": " + what + "\n"));
     }
 
     static final class Counters {
@@ -199,11 +208,18 @@ class CounterApplication {
             if (inFlight.tryAcquire()) {
                 unused = partitions.request("key-" + key, ADD, 1L).whenComplete((count, failure) -> {
                     inFlight.release();
-                    append(
-                            failure == null ? "answered" : "failed",
-                            failure == null ? new byte[1] : Codec.TEXT.encode(failure + "\n"));
+                    if (failure == null) {
+                        append("answered", new byte[1]);
+                    } else {
+                        note("failed", failure.toString());
+                    }
                 });
             }
+        }
+
+        @HearsayListener
+        void onMember(MemberEvent event) {
+            log.info("{} {}", event.kind(), event.member().name());
         }
 
         @HearsayListener("news")

@@ -49,6 +49,7 @@ final class Launcher {
                 "-Xmx128m",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
+                "-Xlog:cds=off",
                 "-Dhearsay.name=" + name,
                 "-cp",
                 String.join(File.pathSeparator, classPath)));
