@@ -24,13 +24,13 @@ class SimplerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1", "true", "lan", "n0", "push-pull", "1s"})
+    @ValueSource(strings = {"1", "true", "lan", "n0", "push-pull", "1s", "717 kB/s"})
     void what_is_as_simple_as_can_be_stays(String text) {
         assertEquals(List.of(), Simpler.than(text));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"37219ms", "12.5 %", "-13971 ppm", "random 7", "n3..n9", "717 kB/s", "4711", "333us"})
+    @ValueSource(strings = {"37219ms", "12.5 %", "-13971 ppm", "random 7", "n3..n9", "4711", "333us"})
     void simplifying_comes_to_an_end_whichever_value_is_taken(String text) {
         String now = text;
         for (int i = 0; i < 1_000; i++) {
