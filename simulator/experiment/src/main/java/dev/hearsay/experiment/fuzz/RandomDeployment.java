@@ -46,7 +46,9 @@ final class RandomDeployment {
 
         Set<Disturbance.Kind> avoided = EnumSet.noneOf(Disturbance.Kind.class);
         workloads.forEach(workload -> avoided.addAll(workload.avoids()));
-        List<Object> faults = new RandomOperations(dice, members, stores, tempo, avoided).make(thin);
+        Set<Disturbance.Kind> favored = EnumSet.noneOf(Disturbance.Kind.class);
+        workloads.forEach(workload -> favored.addAll(workload.favors()));
+        List<Object> faults = new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
         if (!faults.isEmpty()) {
             root.put("faults", faults);
         }
@@ -63,7 +65,7 @@ final class RandomDeployment {
             return List.of(Tempo.MINUTES, Tempo.SHORT_MEMORY, Tempo.HOURS, Tempo.DAYS)
                     .get(dice.weighted(30, 20, 3, 47));
         }
-        return workloads.stream().allMatch(WorkloadType::needsLongFaults) && dice.chance(50)
+        return workloads.stream().allMatch(WorkloadType::needsLongFaults) && dice.chance(70)
                 ? Tempo.HALF_HOUR
                 : Tempo.MINUTES;
     }

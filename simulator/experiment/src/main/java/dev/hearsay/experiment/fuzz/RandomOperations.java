@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Draws operators' actions and faults for a scenario on the library. Each follows the one before or begins during it. Members
- * are named, so that removing one fault leaves the others as they are.
+ * Draws operators' actions and faults for a scenario on the library. Each follows the one before or begins during it, and
+ * processes often restart within a fault. Members are named, so that removing one fault leaves the others as they are.
  */
 final class RandomOperations {
     private static final int MOST = 6;
@@ -31,7 +31,15 @@ final class RandomOperations {
 
     private long lasting;
 
-    private record Choice(int weight, Runnable add) {}
+    /** Whether that fault is of a favored kind. Such faults last longer. */
+    private boolean favor;
+
+    /** The members that were named last: the first, and the one after the last. */
+    private int namedFrom;
+
+    private int namedTo = 1;
+
+    private record Choice(int weight, Runnable add, List<Kind> causes) {}
 
     RandomOperations(Dice dice, int members, boolean stores, Tempo tempo, Set<Kind> avoided) {
         this.dice = dice;
@@ -45,6 +53,7 @@ final class RandomOperations {
         offer(12, this::outage, Kind.START, Kind.CRASH);
         offer(5, () -> add("replace", some()), Kind.START, Kind.CRASH, Kind.DISK);
         offer(stores ? 5 : 0, this::restore, Kind.START, Kind.CRASH, Kind.DISK);
+        offer(6, this::killedLeave, Kind.START, Kind.LEAVE, Kind.CRASH);
         offer(5, this::jobs, Kind.START, Kind.LEAVE);
         offer(14, () -> add("partition", keys("between", some())), Kind.CUT);
         offer(3, () -> add("cut", keys(dice.pick("from", "to"), some())), Kind.CUT);
@@ -65,30 +74,76 @@ final class RandomOperations {
     }
 
     private void offer(int weight, Runnable add, Kind... causes) {
-        if (Collections.disjoint(avoided, List.of(causes))) {
-            choices.add(new Choice(weight, add));
+        if (weight > 0 && Collections.disjoint(avoided, List.of(causes))) {
+            choices.add(new Choice(weight, add, List.of(causes)));
         }
     }
 
     /**
-     * Returns one to {@value #MOST} of them; none if all kinds are avoided.
+     * Returns one to {@value #MOST} of them, and the restarts and pauses within them; none if all kinds are avoided.
      *
+     * @param favored the kinds that make up half of the faults
      * @param thin whether links are so slow that it is worth ending with a new machine, which must fetch everything
      */
-    List<Object> make(boolean thin) {
-        int[] weights = choices.stream().mapToInt(Choice::weight).toArray();
-        int count = choices.stream().anyMatch(choice -> choice.weight() > 0) ? dice.between(1, MOST) : 0;
+    List<Object> make(Set<Kind> favored, boolean thin) {
+        List<Kind> possible =
+                favored.stream().filter(kind -> !causing(kind).isEmpty()).toList();
+        int count = choices.isEmpty() ? 0 : dice.between(1, MOST);
         for (int i = 0; i < count; i++) {
             boolean overlaps = i > 0 && dice.chance(45);
             at += overlaps ? lasting * dice.between(0, 100) / 100 : lasting + tempo.span(dice);
-            lasting = tempo.span(dice);
-            choices.get(dice.weighted(weights)).add().run();
+            favor = !possible.isEmpty() && dice.chance(50);
+            lasting = favor ? tempo.longSpan(dice) : tempo.span(dice);
+            List<Choice> among = favor ? causing(dice.pick(possible)) : choices;
+            Choice choice = among.get(
+                    dice.weighted(among.stream().mapToInt(Choice::weight).toArray()));
+            choice.add().run();
+            if (choice.causes().contains(Kind.START)) {
+                if (!avoided.contains(Kind.PAUSE) && dice.chance(25)) {
+                    pauseJustAfter();
+                }
+            } else if (!avoided.contains(Kind.START) && dice.chance(favor ? 65 : 30)) {
+                restartWithin();
+            }
         }
         if (thin && losesDisks(70)) {
             at += lasting + SPREAD_MILLIS;
             brief("replace", one(), 60_000);
         }
         return faults;
+    }
+
+    private List<Choice> causing(Kind kind) {
+        return choices.stream().filter(choice -> choice.causes().contains(kind)).toList();
+    }
+
+    /** Freezes a member while it reacts to an operator's action, perhaps within a round trip. */
+    private void pauseJustAfter() {
+        long micros = at * 1_000 + dice.spread(100, 3_000_000);
+        faults.add(keys("at", micros + "us", "for", dice.millis(500, 15_000), "pause", one()));
+    }
+
+    /** Restarts any one member, those named last, all, or all others, so that they are back before the fault ends. */
+    private void restartWithin() {
+        long most = Math.max(10, lasting / 3);
+        String start = Dice.millis(at + dice.spread(most / 10, most));
+        String down = Dice.millis(dice.spread(Math.min(100, most), most));
+        String action = stopsGracefully() ? "leave" : "crash";
+        List<String> who = new ArrayList<>();
+        switch (dice.weighted(35, 15, 20, 30)) {
+            case 0 -> who.add(one());
+            case 1 -> who.add(range(namedFrom, namedTo));
+            case 2 -> who.add("all");
+            default -> {
+                if (namedFrom > 0) {
+                    who.add(range(0, namedFrom));
+                }
+                if (namedTo < members) {
+                    who.add(range(namedTo, members));
+                }
+            }
+        }
+        who.forEach(each -> faults.add(keys("at", start, "for", down, action, each)));
     }
 
     private Map<String, Object> add(String action, Object what) {
@@ -98,7 +153,7 @@ final class RandomOperations {
     }
 
     private Map<String, Object> brief(String action, Object what, long mostMillis) {
-        lasting = dice.spread(mostMillis / 100, mostMillis);
+        lasting = dice.spread(mostMillis / (favor ? 10 : 100), mostMillis);
         return add(action, what);
     }
 
@@ -124,14 +179,22 @@ final class RandomOperations {
     }
 
     private String one() {
-        return "n" + dice.between(0, members - 1);
+        return named(1);
     }
 
     /** Some members, but not all. */
     private String some() {
-        int count = dice.chance(50) ? 1 : dice.between(1, members - 1);
-        int from = dice.between(0, members - count);
-        return count == 1 ? "n" + from : "n" + from + "..n" + (from + count - 1);
+        return named(dice.chance(50) ? 1 : dice.between(1, members - 1));
+    }
+
+    private String named(int count) {
+        namedFrom = dice.between(0, members - count);
+        namedTo = namedFrom + count;
+        return range(namedFrom, namedTo);
+    }
+
+    private static String range(int from, int to) {
+        return to - from == 1 ? "n" + from : "n" + from + "..n" + (to - 1);
     }
 
     private String sign() {
@@ -139,7 +202,11 @@ final class RandomOperations {
     }
 
     private String leave() {
-        return String.valueOf(avoided.contains(Kind.CRASH) || (!avoided.contains(Kind.LEAVE) && dice.chance(60)));
+        return String.valueOf(stopsGracefully());
+    }
+
+    private boolean stopsGracefully() {
+        return avoided.contains(Kind.CRASH) || (!avoided.contains(Kind.LEAVE) && dice.chance(60));
     }
 
     private boolean losesDisks(int percent) {
@@ -208,6 +275,16 @@ final class RandomOperations {
         add("restore", keys("who", some(), "copied-at", Dice.millis(Math.max(0, at - tempo.span(dice)))));
     }
 
+    /** A supervisor kills a process that is leaving, and starts the next one. */
+    private void killedLeave() {
+        String who = one();
+        add("leave", who).remove("for");
+        at += dice.spread(5, 3_000);
+        add("crash", who).remove("for");
+        at += dice.spread(50, 5_000);
+        add("restart", who).remove("for");
+    }
+
     /** A member leaves, and its machine then runs short jobs. */
     private void jobs() {
         String who = one();
@@ -217,8 +294,8 @@ final class RandomOperations {
     }
 
     private void cutLink() {
-        int one = dice.between(0, members - 2);
-        add("cut-link", keys("between", "n" + one, "and", "n" + dice.between(one + 1, members - 1)));
+        String one = one();
+        add("cut-link", keys("between", one, "and", "n" + (namedFrom + dice.between(1, members - 1)) % members));
     }
 
     private void network() {

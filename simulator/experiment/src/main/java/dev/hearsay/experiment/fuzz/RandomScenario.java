@@ -70,10 +70,10 @@ public final class RandomScenario {
         List<WorkloadType> types = Workloads.ALL.stream()
                 .filter(type -> among.contains(type.key()))
                 .toList();
-        // A workload that runs for days has several time scales to cover.
+        // Workloads with long faults have several time scales to cover.
         int[] weights = IntStream.concat(
-                        types.stream().mapToInt(type -> type.runsForDays() ? 4 : 1),
-                        IntStream.of(among.contains(PROTOCOL) ? 2 : 0))
+                        types.stream().mapToInt(type -> type.runsForDays() || type.needsLongFaults() ? 4 : 2),
+                        IntStream.of(among.contains(PROTOCOL) ? 3 : 0))
                 .toArray();
         int first = dice.weighted(weights);
         if (first == types.size()) {

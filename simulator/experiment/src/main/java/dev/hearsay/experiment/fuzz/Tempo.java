@@ -50,9 +50,18 @@ enum Tempo {
         return config;
     }
 
-    /** Draws the length of a fault or of a gap, in milliseconds. Half of them are near the longest. */
+    /** Draws the length of a fault or of a gap, in milliseconds. Where absence is what counts, half are long. */
     long span(Dice dice) {
-        long millis = dice.spread(this != MINUTES && dice.chance(50) ? longestMillis / 16 : 200, longestMillis);
+        return this != MINUTES && this != HALF_HOUR && dice.chance(50) ? longSpan(dice) : from(dice, 200);
+    }
+
+    /** Draws a length near the longest, in milliseconds. */
+    long longSpan(Dice dice) {
+        return from(dice, longestMillis / (this == HALF_HOUR ? 3 : 16));
+    }
+
+    private long from(Dice dice, long shortestMillis) {
+        long millis = dice.spread(shortestMillis, longestMillis);
         return millis < 10_000 ? millis : millis / 1_000 * 1_000;
     }
 }

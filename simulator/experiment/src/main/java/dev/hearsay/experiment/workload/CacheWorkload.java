@@ -58,6 +58,12 @@ public final class CacheWorkload implements WorkloadType {
         return stage -> new Run(stage, every, bound, closeFirst, regroup);
     }
 
+    /** These keep heartbeats from being accepted. */
+    @Override
+    public Set<Kind> favors() {
+        return Set.of(Kind.CLOCK, Kind.CUT);
+    }
+
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
         Map<String, String> keys = new LinkedHashMap<>();

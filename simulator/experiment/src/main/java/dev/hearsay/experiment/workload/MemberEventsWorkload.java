@@ -4,6 +4,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -45,6 +46,12 @@ public final class MemberEventsWorkload implements WorkloadType {
     public Plan read(Keys keys) {
         Duration every = keys.duration("every", Duration.ofSeconds(10));
         return stage -> new Run(stage, every);
+    }
+
+    /** Pauses make a member flap. */
+    @Override
+    public Set<Kind> favors() {
+        return Set.of(Kind.PAUSE);
     }
 
     @Override

@@ -1,9 +1,11 @@
 package dev.hearsay.experiment.workload;
 
 import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** Instances hand partitions over, and send requests to keys. {@link PartitionsRun} has the checks. */
 public final class PartitionsWorkload implements WorkloadType {
@@ -54,17 +56,27 @@ public final class PartitionsWorkload implements WorkloadType {
                 keys.flag("own-executor", false));
     }
 
+    /** These hold up a handover without splitting the cluster. */
+    @Override
+    public Set<Kind> favors() {
+        return Set.of(Kind.CUT_LINK, Kind.PAUSE, Kind.SLOW_TASKS, Kind.REJECTED_TASKS);
+    }
+
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
-        boolean large = dice.chance(15);
+        // Large states are dear to simulate, and matter most where each takes seconds.
+        boolean large = dice.chance(bytesPerSecond > 0 ? 50 : 4);
+        long largeBytes = bytesPerSecond > 0
+                ? Math.min(8_000_000, bytesPerSecond * dice.spread(3, 40))
+                : dice.spread(500_000, 4_000_000);
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put("every", dice.millis(100, 2000));
-        keys.put("count", large ? "8" : dice.pick("4", "16", "64", "200"));
-        keys.put("state-bytes", String.valueOf(large ? dice.spread(500_000, 4_000_000) : Long.BYTES));
+        keys.put("count", large ? dice.pick("4", "8") : dice.pick("4", "16", "64", "200"));
+        keys.put("state-bytes", String.valueOf(large ? largeBytes : Long.BYTES));
         keys.put("service", String.valueOf(dice.chance(30)));
         keys.put("bystander", String.valueOf(dice.chance(15)));
         keys.put("close-first", String.valueOf(dice.chance(30)));
-        keys.put("own-executor", String.valueOf(dice.chance(25)));
+        keys.put("own-executor", String.valueOf(dice.chance(40)));
         return keys;
     }
 }

@@ -56,12 +56,26 @@ public final class RequestsWorkload implements WorkloadType {
     public Plan read(Keys keys) {
         Duration every = keys.duration("every", Duration.ofMillis(200));
         int maxBytes = keys.count("max-bytes", 1000, Integer.BYTES, Request.MAX_BYTES);
-        return stage -> new Run(stage, every, maxBytes);
+        boolean oneWay = keys.flag("one-way", false);
+        return stage -> new Run(stage, every, maxBytes, oneWay);
+    }
+
+    /** These break a link without a verdict on either end. */
+    @Override
+    public Set<Kind> favors() {
+        return Set.of(Kind.CUT_LINK, Kind.DROPPED_CONNECTIONS);
     }
 
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
-        return Map.of("every", dice.millis(100, 2000), "max-bytes", dice.pick("100", "100", "10000", "200000"));
+        boolean oneWay = dice.chance(50);
+        return Map.of(
+                "every",
+                dice.millis(oneWay ? 500 : 100, 2000),
+                "max-bytes",
+                dice.pick("100", "100", "10000", "200000"),
+                "one-way",
+                String.valueOf(oneWay));
     }
 
     private record Pair(Instance from, Instance to) {}
@@ -120,13 +134,17 @@ public final class RequestsWorkload implements WorkloadType {
         /** When a process last gave up the name of another. */
         private final Map<List<String>, Duration> verdicts = new HashMap<>();
 
-        Run(Stage stage, Duration every, int maxBytes) {
+        Run(Stage stage, Duration every, int maxBytes, boolean oneWay) {
             this.stage = stage;
             this.maxBytes = maxBytes;
             this.deadLink =
                     Duration.ofNanos(Math.max(10_000_000_000L, stage.config().streamTimeoutNanos()));
-            stage.work(every, this::call);
-            Conditions.aroundFaults(stage, () -> stage.active().forEach(this::call));
+            if (oneWay) {
+                stage.work(every, this::tellLaterMachines);
+            } else {
+                stage.work(every, this::callAny);
+                Conditions.aroundFaults(stage, () -> stage.active().forEach(this::callAny));
+            }
         }
 
         @Override
@@ -161,10 +179,18 @@ public final class RequestsWorkload implements WorkloadType {
             }
         }
 
-        private void call(Instance from) {
+        private void callAny(Instance from) {
+            call(new Pair(from, stage.dice().pick(targets)), stage.dice().chance(50));
+        }
+
+        /** A receiver that sends nothing of its own does not notice a dead link, and keeps it beside the next one. */
+        private void tellLaterMachines(Instance from) {
+            targets.stream().filter(to -> to.machine() > from.machine()).forEach(to -> call(new Pair(from, to), true));
+        }
+
+        private void call(Pair pair, boolean message) {
+            Instance from = pair.from;
             Dice dice = stage.dice();
-            Pair pair = new Pair(from, dice.pick(targets));
-            boolean message = dice.chance(50);
             int handlerMillis = message || dice.chance(90) ? 0 : dice.between(1, SLOWEST_HANDLER_MILLIS);
             int bytes = dice.chance(90) ? Integer.BYTES : dice.between(Integer.BYTES, maxBytes);
             Call call = new Call(calls.size(), pair, bytes, handlerMillis, stage.now());

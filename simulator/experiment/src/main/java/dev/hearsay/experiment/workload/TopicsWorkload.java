@@ -4,11 +4,13 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.experiment.Dice;
+import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Processes publish, subscribe and unsubscribe. Some messages are unreadable for some listeners' codecs. The checker
@@ -43,13 +45,19 @@ public final class TopicsWorkload implements WorkloadType {
         return stage -> new Run(stage, every, topics, maxBytes, churn);
     }
 
+    /** These make a subscriber lag. */
+    @Override
+    public Set<Kind> favors() {
+        return Set.of(Kind.PAUSE, Kind.CUT);
+    }
+
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
         return Map.of(
                 "every", dice.millis(300, 10_000),
                 "topics", dice.pick("1", "1", "3"),
                 "max-bytes", dice.pick("100", "100", "100000"),
-                "resubscribe-every", dice.millis(2_000, 600_000));
+                "resubscribe-every", dice.chance(50) ? "1d" : dice.millis(2_000, 600_000));
     }
 
     /** A session's history ends after ten minutes. */
@@ -176,7 +184,7 @@ public final class TopicsWorkload implements WorkloadType {
             Duration since = message.at().minus(SETTLED);
             if (!stage.disturbedSince(
                     since,
-                    each -> each.kind() != Disturbance.Kind.DROPPED_CONNECTIONS
+                    each -> each.kind() != Kind.DROPPED_CONNECTIONS
                             || each.from().compareTo(message.at()) > 0)) {
                 for (Subscriber each : subscribers) {
                     if (each.reader.wants(message) && each.codec.reads(message.number()) && !each.reader.got(message)) {

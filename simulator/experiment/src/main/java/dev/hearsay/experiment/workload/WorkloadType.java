@@ -25,12 +25,17 @@ public interface WorkloadType {
         return Set.of();
     }
 
+    /** Returns the faults that strain its promises most. The fuzzer draws them more often, and lets them last longer. */
+    default Set<Disturbance.Kind> favors() {
+        return Set.of();
+    }
+
     /** Returns whether it is cheap enough for runs of days, and its promises hold with slow protocol timers. */
     default boolean runsForDays() {
         return false;
     }
 
-    /** Returns whether half of its fuzzed scenarios should have faults of up to half an hour, with default settings. */
+    /** Returns whether most of its fuzzed scenarios should have faults of up to half an hour, with default settings. */
     default boolean needsLongFaults() {
         return false;
     }

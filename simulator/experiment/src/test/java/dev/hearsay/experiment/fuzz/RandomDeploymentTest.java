@@ -55,6 +55,23 @@ class RandomDeploymentTest {
     }
 
     @Test
+    void processes_often_restart_within_the_faults_that_a_workload_favors() {
+        long count = scenarios(200, List.of("partitions")).stream()
+                .filter(scenario -> scenario.faults().stream()
+                        .filter(fault -> fault.action() instanceof Fault.CutLink)
+                        .anyMatch(cut -> scenario.faults().stream().anyMatch(fault -> restartsWithin(fault, cut))))
+                .count();
+        assertTrue(count >= 40, count + " of 200");
+    }
+
+    private static boolean restartsWithin(Fault inner, Fault outer) {
+        Duration offset = inner.when().at().minus(outer.when().at());
+        return (inner.action() instanceof Fault.Crash || inner.action() instanceof Fault.Leave)
+                && !offset.isNegative()
+                && offset.plus(inner.when().lasting()).compareTo(outer.when().lasting()) < 0;
+    }
+
+    @Test
     void a_shrunk_scenario_keeps_its_workload_and_the_time_to_settle() {
         Runner failsAtARestore = (scenario, seed) -> {
             boolean fails = scenario.deployment()
