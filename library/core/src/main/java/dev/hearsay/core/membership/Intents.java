@@ -20,7 +20,8 @@ import java.util.function.Predicate;
  * only after a leave intent, otherwise as failed, so the intent must travel first.
  *
  * <p>Lamport times cannot tell two processes of one name apart, so a leave intent is bound to an incarnation and never
- * marks a later one. Ours name it. One from Serf or an earlier release is bound to the incarnation known when it arrives.
+ * marks a later one. Ours name it, and only a later incarnation takes such a mark back: a join intent may be the next
+ * process's. One from Serf or an earlier release is bound to the incarnation known when it arrives, and a join intent ends it.
  */
 public final class Intents {
     /** Most intents kept for members that are not known yet; the oldest makes room (Serf keeps any number for 5 min). */
@@ -38,10 +39,13 @@ public final class Intents {
     private final Map<String, Long> statusTimes = new HashMap<>();
 
     /** The incarnation that means to leave, by member; only members in the table have an entry. */
-    private final Map<String, Long> leavers = new HashMap<>();
+    private final Map<String, Leaver> leavers = new HashMap<>();
 
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private final LamportClock clock;
+
+    /** An incarnation that means to leave, and whether the intent named it. */
+    private record Leaver(long incarnation, boolean named) {}
 
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
     private record Waiting(long time, long leaver) {}
@@ -106,14 +110,17 @@ public final class Intents {
 
     /** Says that this node leaves, or that another should be regarded as having left. Returns whether it is known. */
     public boolean announceLeave(String node, boolean prune, Membership membership, long now, Outbox out) {
-        boolean known = table.find(node) != null;
-        long incarnation = incarnation(node);
+        Member member = table.find(node);
+        // Another member that lives contradicts with a join intent, which has to count.
+        long incarnation = member == null || (member.claimed().live() && !this.node.isSelf(member))
+                ? UNBOUND
+                : member.incarnation();
         long time = clock.tick();
         // A member that learned of the leave from an exchange has stored a time one higher (see merge).
         Message.LeaveIntent intent = new Message.LeaveIntent(prune ? clock.tick() : time, node, prune);
         acceptLeave(intent, incarnation, membership, now, out);
         tellLeave(intent, incarnation);
-        return known;
+        return member != null;
     }
 
     private long incarnation(String name) {
@@ -209,15 +216,20 @@ public final class Intents {
         if (intent != null) {
             statusTimes.put(node, intent.time());
             if (intent.leaver() != UNBOUND) {
-                leavers.put(node, intent.leaver());
+                leavers.put(node, new Leaver(intent.leaver(), true));
             }
         }
     }
 
     /** Returns returns whether this incarnation of the member means to leave. */
     boolean leaving(String node, long incarnation) {
-        Long leaver = leavers.get(node);
-        return leaver != null && !Incarnation.newer(incarnation, leaver);
+        Leaver leaver = leavers.get(node);
+        return leaver != null && !Incarnation.newer(incarnation, leaver.incarnation());
+    }
+
+    private boolean isNamed(String node, long incarnation) {
+        Leaver leaver = leavers.get(node);
+        return leaver != null && leaver.named() && leaving(node, incarnation);
     }
 
     /** Forgets a member. */
@@ -240,6 +252,9 @@ public final class Intents {
             // This node did not send it, or an earlier process did. With the time of our join, it would win wherever it
             // arrived first.
             announceJoin(member.name());
+            if (incarnation == member.incarnation()) {
+                membership.defend(incarnation);
+            }
             return false;
         }
         if (intent.time() <= newest) {
@@ -253,7 +268,7 @@ public final class Intents {
                 : Incarnation.restarted(leaver, member.incarnation()) && !intent.prune()) {
             return true;
         }
-        leavers.put(member.name(), leaver);
+        leavers.put(member.name(), new Leaver(leaver, incarnation != UNBOUND || isNamed(member.name(), leaver)));
         if (member.claimed() == MemberState.DEAD || membership.restarts().awaited(member, now)) {
             membership.markLeft(member, now, out);
         } else if (member.claimed().live() && !member.leaving()) {
@@ -279,8 +294,11 @@ public final class Intents {
             return keepWaiting(intent.node(), new Waiting(intent.time(), UNBOUND));
         }
         statusTimes.put(member.name(), intent.time());
-        leavers.remove(member.name());
         membership.damping.joined(member);
+        if (isNamed(member.name(), member.incarnation())) {
+            return true;
+        }
+        leavers.remove(member.name());
         if (member.leaving() && member.claimed().live()) {
             membership.markLeaving(member, false, out);
         }

@@ -201,6 +201,10 @@ public final class Membership {
         if ((back || changed) && refused(news)) {
             return;
         }
+        if (back && !known.address().equals(news.address())) {
+            // A successor on another machine does not prove the verdict wrong.
+            damping.joined(known);
+        }
         suspicions.refuted(known, news.incarnation(), now);
         boolean damped = damping.judge(known, news.incarnation(), table.live(), now);
         counters.add(Counter.MEMBERS_DAMPED, damped && !known.damped() ? 1 : 0);
@@ -356,6 +360,11 @@ public final class Membership {
     /** Tells the others that this node has left, without changing its own table. */
     public void spreadGoodbye() {
         rumors.spread(new Message.Dead(self.name(), self.incarnation(), self.name()));
+    }
+
+    /** Returns whether the member means to leave in that incarnation, which may be later than the known one. */
+    boolean leaves(Member known, long incarnation) {
+        return incarnation == known.incarnation() ? known.leaving() : intents.leaving(known.name(), incarnation);
     }
 
     /** Marks a live member as about to leave, or takes the mark back. */

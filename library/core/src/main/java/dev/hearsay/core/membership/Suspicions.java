@@ -199,7 +199,7 @@ public final class Suspicions {
     }
 
     private void suspect(Member known, Message.Suspect news, long waited, long now, Outbox out) {
-        Member suspect = known.become(MemberState.SUSPECT, news.incarnation(), now);
+        Member suspect = become(known, MemberState.SUSPECT, news.incarnation(), now);
         damping.accused(news.node(), news.accuser(), now);
         rumors.spread(news);
         membership.replace(known, suspect, news.accuser(), out);
@@ -349,8 +349,13 @@ public final class Suspicions {
         } else {
             Message.Dead verdict = new Message.Dead(timer.node(), timer.incarnation(), node.name());
             onDead(verdict, now, out);
-            // Only the few that watched the process know that it is gone. A silent member runs out of time everywhere.
-            if (suspicion.gone(config.goneTimeoutNanos()) && !suspicions.containsKey(timer.node())) {
+            if (suspicions.containsKey(timer.node())) {
+                // This node has been wrong too often to trust its own verdict. That fades, and nothing else would end
+                // the suspicion.
+                out.schedule(config.protocolPeriodNanos() * config.suspicionMult(), timer);
+            } else if (suspicion.gone(config.goneTimeoutNanos())) {
+                // Only the few that watched the process know that it is gone. A silent member runs out of time
+                // everywhere.
                 rumors.mail(verdict);
             }
         }
@@ -406,7 +411,8 @@ public final class Suspicions {
             return;
         }
         // A member that said it was leaving has left, whoever noticed first (Serf's handleNodeLeave).
-        MemberState next = news.leaving() || known.leaving() ? MemberState.LEFT : MemberState.DEAD;
+        MemberState next =
+                news.leaving() || membership.leaves(known, news.incarnation()) ? MemberState.LEFT : MemberState.DEAD;
         if ((!news.leaving() && excused(known, news.incarnation(), now))
                 || !Precedence.overrides(next, news.incarnation(), known.claimed(), known.incarnation())) {
             counters.count(Counter.NEWS_STALE);
@@ -437,7 +443,12 @@ public final class Suspicions {
             damping.givenUp(news.node(), now);
         }
         rumors.spread(news);
-        membership.replace(known, known.become(next, news.incarnation(), now), news.accuser(), out);
+        membership.replace(known, become(known, next, news.incarnation(), now), news.accuser(), out);
         membership.passOnName(news.node(), now, out);
+    }
+
+    /** An accusation may be the first news of a later process, which does not inherit the leave intent. */
+    private Member become(Member known, MemberState next, long incarnation, long now) {
+        return known.become(next, incarnation, now).withLeaving(membership.leaves(known, incarnation));
     }
 }
