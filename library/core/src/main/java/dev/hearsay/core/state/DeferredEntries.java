@@ -3,6 +3,8 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Holds back stored entries that are stamped ahead of the clock, until the clock has caught up with them.
@@ -22,7 +24,7 @@ final class DeferredEntries {
     private final FutureStamps future;
     private final UnreplicatedWrites unreplicated;
     private final EntryReceiver receiver;
-    private final List<Waiting> waiting = new ArrayList<>();
+    private final Map<EntryId, Waiting> waiting = new TreeMap<>();
     private long since;
 
     DeferredEntries(
@@ -36,12 +38,22 @@ final class DeferredEntries {
     /** Defers an entry if it is ahead of the clock, and returns whether it did. */
     boolean waits(Entry entry, boolean own, long now) {
         since = now;
-        return future.isAhead(entry, now) && waiting.add(new Waiting(entry, own));
+        boolean ahead = future.isAhead(entry, now);
+        if (ahead) {
+            waiting.put(entry.id(), new Waiting(entry, own));
+        }
+        return ahead;
+    }
+
+    /** Returns whether a waiting entry has deleted or overwritten this version, which therefore must not come back meanwhile. */
+    boolean replaces(Entry version) {
+        Waiting later = waiting.isEmpty() ? null : waiting.get(version.id());
+        return later != null && later.entry.supersedes(version) && !isNew(version);
     }
 
     /** Returns the deferred entries. */
     List<Entry> waiting() {
-        return waiting.stream().map(Waiting::entry).toList();
+        return waiting.values().stream().map(Waiting::entry).toList();
     }
 
     /** Merges the entries that the clock has caught up with. Called each interval. */
@@ -50,10 +62,10 @@ final class DeferredEntries {
             return;
         }
         StateTable table = context.table();
-        List<Waiting> due = new ArrayList<>(waiting);
+        List<Waiting> due = new ArrayList<>(waiting.values());
         due.removeIf(each -> each.entry.time() >= future.latest(now));
-        waiting.removeAll(due);
         for (Waiting each : due) {
+            waiting.remove(each.entry.id());
             Entry known = table.find(each.entry.id());
             Entry newer = known != null && each.entry.supersedes(known) && isNew(known) ? known : null;
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);

@@ -39,6 +39,11 @@ final class FutureStamps {
         return entry.stamp() > latest || entry.time() > latest;
     }
 
+    /** Returns whether a version is ahead of this node's clock, but not of the clocks of most members. */
+    boolean isAheadOnlyHere(Entry entry, long now) {
+        return isAhead(entry, now) && entry.time() <= latest(now) + HybridClock.at(Math.max(0, -others.ahead(now)));
+    }
+
     /** Returns whether {@code known} gives way to {@code entry}, although that has a lesser stamp. */
     boolean yields(Entry known, Entry entry, long now) {
         return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt())) && canGoNow(known, now);

@@ -2,20 +2,34 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.membership.Member;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends other members entries that they have not asked for, one chunk at a time. A member that lacks more fetches the
  * rest itself. If every member sent all that it lacks, a slow link would carry the same entries many times.
  */
 final class Offers {
+    /** Members that get the offer of a join at most. A guess: a few may be leaving, but a full state makes all refuse. */
+    private static final int MAX_TRIES = 8;
+
     private final Sending sending;
+    private final Partners partners;
+    private final UnreplicatedWrites unreplicated;
     private final Merging merging;
 
     /** The stream of the offer that is under way; 0 if none is. */
     private long stream;
 
-    Offers(Sending sending, Merging merging) {
+    /** The members that were offered the writes from before a join; empty once one has taken them. */
+    private final Set<String> tried = new HashSet<>();
+
+    Offers(Sending sending, Merging merging, Partners partners, UnreplicatedWrites unreplicated) {
+        this.partners = partners;
+        this.unreplicated = unreplicated;
         this.sending = sending;
         this.merging = merging;
     }
@@ -28,8 +42,39 @@ final class Offers {
         }
     }
 
-    /** Notes that a stream was answered or has failed. */
-    void onEnded(long ended) {
-        stream = stream == ended ? 0 : stream;
+    /** Offers what only this node has to the seed of a join, or to another member if the seed takes no part. */
+    void onJoined(@Nullable Member seed, Outbox out) {
+        if (stream == 0) {
+            tried.clear();
+            offerOwn(seed, out);
+        }
+    }
+
+    private void offerOwn(@Nullable Member preferred, Outbox out) {
+        boolean due = unreplicated.size() > 0 && tried.size() < MAX_TRIES;
+        Member to = due && preferred == null ? partners.pickExcept(tried) : preferred;
+        if (due && to != null) {
+            tried.add(to.name());
+            offer(to.address(), unreplicated.entries(), out);
+        } else {
+            tried.clear();
+        }
+    }
+
+    /**
+     * Notes that a stream was answered or has failed.
+     *
+     * @param kept whether the receiver has taken everything, and is not leaving
+     */
+    void onEnded(long ended, boolean kept, Outbox out) {
+        if (stream != ended) {
+            return;
+        }
+        stream = 0;
+        if (kept) {
+            tried.clear();
+        } else if (!tried.isEmpty()) {
+            offerOwn(null, out);
+        }
     }
 }

@@ -99,9 +99,7 @@ final class OwnFacts {
      * name.
      */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
-        if (!foreign.id().collection().equals(self)
-                || foreign.writer() == replica
-                || !foreign.holds(mutator.wallMillis())) {
+        if (!isForeign(foreign) || !foreign.holds(mutator.wallMillis())) {
             return List.of();
         }
         List<Entry> entries = new ArrayList<>();
@@ -115,6 +113,11 @@ final class OwnFacts {
             }
         }
         return entries;
+    }
+
+    /** Returns whether this is a fact that another process wrote in this member's name. */
+    boolean isForeign(Entry entry) {
+        return entry.id().kind() == StateKind.FACT && entry.id().collection().equals(self) && entry.writer() != replica;
     }
 
     private List<Entry> all(DeltaMutator mutator) {

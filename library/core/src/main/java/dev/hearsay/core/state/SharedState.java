@@ -70,7 +70,7 @@ public final class SharedState {
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading);
         deferred = new DeferredEntries(context, future, unreplicated, this::receive);
-        offers = new Offers(sending, merging);
+        offers = new Offers(sending, merging, partners, unreplicated);
         syncPoints = new SyncPoints(context, unreplicated, clocks, tombstones);
         ExchangePace pace =
                 new ExchangePace(context, unreplicated, clocks, node.config().protocolPeriodNanos());
@@ -206,18 +206,26 @@ public final class SharedState {
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        Outcome outcome = merging.merge(entry, now, out);
+        Outcome outcome = deferred.replaces(entry) ? Outcome.KNOWN : merging.merge(entry, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
+        } else if (outcome == Outcome.REFUSED && hidesOwnFacts(entry, before, now)) {
+            clock.witness(entry.time());
+            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
         }
         return outcome;
     }
 
-    /**
-     * Recognizes an own write from before a restamping. This process holds its latest write, so a greater one of its
-     * own must be older.
-     */
+    /** Returns whether this node refuses a fact of its earlier process only because its own clock is behind, while the others believe that fact. */
+    private boolean hidesOwnFacts(Entry entry, @Nullable Entry before, long now) {
+        return ownFacts.isForeign(entry)
+                && entry.intact()
+                && (before == null || entry.supersedes(before))
+                && future.isAheadOnlyHere(entry, now);
+    }
+
+    /** This process has its own latest write. A greater one of its own is therefore older, and from before a restamping. */
     private boolean isOwnPredecessor(Entry entry, @Nullable Entry before) {
         return before != null
                 && before.writer() == replica
@@ -268,17 +276,15 @@ public final class SharedState {
     }
 
     /**
-     * Compares at once with a member that this node has just joined, and offers it the earlier own writes, which nobody
-     * has heard of. If that member takes no part or has left, another one gets the offer.
+     * This node has joined the member at that address. If that takes part, the node compares with it without waiting for the next tick, and
+     * offers it what it wrote before: nobody has heard of that. If it takes no part, or is leaving, another member gets the offer.
      */
     public void compareWith(Address address, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(address) : null;
         if (member != null) {
             exchange.compareWith(member, now, out);
-            offers.offer(address, unreplicated.entries(), out);
-        } else if (unreplicated.size() > 0) {
-            partners.pick(1).forEach(other -> offers.offer(other.address(), unreplicated.entries(), out));
         }
+        offers.onJoined(member, out);
     }
 
     /** Compares with that member until this node has all its entries. {@link Event.StateCompared} follows. */
@@ -369,7 +375,7 @@ public final class SharedState {
 
     /** Handles the reply on a stream that this node has opened. */
     public void onReply(long stream, StateFrame frame, long now, Outbox out) {
-        offers.onEnded(stream);
+        offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
             exchange.onChunk(stream, chunk, now, out);
@@ -384,7 +390,7 @@ public final class SharedState {
 
     /** Handles a stream that has ended without a reply. */
     public void onStreamFailed(long stream, StreamFailure failure, Outbox out) {
-        offers.onEnded(stream);
+        offers.onEnded(stream, false, out);
         requested.onEnded(stream);
         exchange.onFailed(stream, failure, out);
         handoff.onFailed(stream);

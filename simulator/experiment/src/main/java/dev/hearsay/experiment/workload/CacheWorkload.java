@@ -193,8 +193,7 @@ public final class CacheWorkload implements WorkloadType {
         private void check(Instance reader, Change change, String when) {
             if (isReader(reader)
                     && clocksWithinLease(reader, change.writer())
-                    && rows(reader).getIfPresent(change.row()) != null
-                    && (reader.id() == change.writer().id() || !restartedWithWrongClock(change.writer()))) {
+                    && rows(reader).getIfPresent(change.row()) != null) {
                 throw stage.violation(
                         reader,
                         "a cache returns an old value " + when + "\n"
@@ -250,16 +249,6 @@ public final class CacheWorkload implements WorkloadType {
                             .abs()
                             .toNanos()
                     < stage.stateConfig().leaseNanos() / 2;
-        }
-
-        /** If a machine's clock was set back, the facts of its earlier process hide those of the next one. */
-        private boolean restartedWithWrongClock(Instance writer) {
-            return changes.stream()
-                            .anyMatch(each -> each.writer().machine() == writer.machine()
-                                    && each.writer().id() < writer.id())
-                    && stage.disturbedSince(
-                            Duration.ZERO,
-                            each -> each.kind() == Kind.CLOCK && each.machines().contains(writer.machine()));
         }
 
         private List<Instance> witnesses(Instance writer) {
