@@ -184,7 +184,10 @@ final class Handover {
             int partition = theirs.partition();
             Inventory.Item ours = holdings.item(partition);
             boolean owned = map.owns(host.name(), partition);
-            if (ours.active() && owned && reachable && theirs.lineage().beats(ours.lineage())) {
+            if (ours.active()
+                    && (owned || theirs.active())
+                    && reachable
+                    && theirs.lineage().beats(ours.lineage())) {
                 // Two sides have met, and the other has the state that counts.
                 var unused = holdings.release(partition);
                 outdated = true;

@@ -125,6 +125,7 @@ final class Round {
 
     /** Groups the partitions by the member that has them, so that a slow member delays only its own. */
     private CompletableFuture<Void> acquireAll(List<Inventory.Item> wanted) {
+        stopSecondHolders();
         Map<String, List<Integer>> bySource = new TreeMap<>();
         for (Inventory.Item item : wanted) {
             List<Copy> found = copies(item.partition());
@@ -141,6 +142,27 @@ final class Round {
             var unused = all.whenComplete((done, failure) -> cancelTimer.run());
         }
         return all;
+    }
+
+    /** After a split, tells all holders of a partition but the best to stop. They would go on until their turn among the transfers. */
+    private void stopSecondHolders() {
+        Map<String, List<Inventory.Item>> beaten = new TreeMap<>();
+        copies.forEach((partition, found) -> {
+            List<Copy> holders = found.stream()
+                    .filter(copy -> copy.item().active() && !copy.item().reserved())
+                    .toList();
+            holders.stream()
+                    .reduce((best, other) ->
+                            other.item().lineage().beats(best.item().lineage()) ? other : best)
+                    .ifPresent(best -> holders.stream()
+                            .filter(holder -> !holder.equals(best))
+                            .forEach(holder -> beaten.computeIfAbsent(holder.member(), any -> new ArrayList<>())
+                                    .add(new Inventory.Item(
+                                            partition, best.item().lineage().next(), true))));
+        });
+        beaten.forEach((member, items) -> {
+            var unused = peers.inventory(member, new Inventory(map, items));
+        });
     }
 
     private IllegalStateException stillMoving(List<Inventory.Item> wanted) {

@@ -2,6 +2,8 @@ package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.api.partition.PartitionMap;
@@ -52,6 +54,13 @@ final class PartitionsRun implements WorkloadRun {
     private static final Duration NEWS = Duration.ofSeconds(5);
 
     private static final Duration WATCH = Duration.ofMillis(500);
+    /** What a simulated connection takes before the peer has any of it. */
+    private static final long WINDOW_BYTES = 1 << 20;
+
+    /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
+    private static final Duration IDLE_LINK =
+            MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
+
     private static final long EXECUTOR_MILLIS = 20;
     private static final String SERVICE = "shards";
     private static final RequestType<String, String> TOUCH =
@@ -110,9 +119,16 @@ final class PartitionsRun implements WorkloadRun {
         this.stage = stage;
         this.settings = settings;
         this.transfer = settings.settlingTime(stage.network().bandwidth());
-        this.separations = new Separations(stage, FAILOVER_DELAY);
+        this.separations = new Separations(stage, FAILOVER_DELAY, queueing());
         stage.work(settings.every(), this::request);
         stage.after(WATCH, this::watch);
+    }
+
+    /** Returns how long an answer and the next request can wait behind the states that a member's connections have taken. */
+    private Duration queueing() {
+        long bandwidth = stage.network().bandwidth();
+        long bytes = Math.min((long) settings.count() * settings.stateBytes(), WINDOW_BYTES * (stage.machines() - 1));
+        return bandwidth == 0 ? Duration.ZERO : Duration.ofMillis(2_000 * bytes / bandwidth);
     }
 
     @Override
@@ -204,7 +220,7 @@ final class PartitionsRun implements WorkloadRun {
         List<Worker> holders = holders(partition);
         // A leaver whose executor is stuck gives up on its calls of onRelease.
         if (holders.size() > 1
-                && !separations.splitSince(stage.now())
+                && !separations.reconciling()
                 && holders.stream().noneMatch(this::timedOut)
                 && !leftOverFromSplit(partition, holders.get(0))) {
             throw stage.violation(null, "partition " + partition + " has two holders\n" + names(holders));
@@ -320,6 +336,9 @@ final class PartitionsRun implements WorkloadRun {
                 || seedMayBeSilent(sent.minus(TIMEOUT).minus(NEWS))
                 || lastShortage.compareTo(sent) >= 0
                 || disturbedSince(before)
+                || (failure instanceof MemberUnreachableException
+                        && stage.disturbedSince(
+                                before.minus(IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS))
                 || (lastVerdictDue.compareTo(before) >= 0
                         && stage.disturbedSince(Duration.ZERO, each -> each.kind() == Kind.CRASH))
                 || separations.splitSince(before);

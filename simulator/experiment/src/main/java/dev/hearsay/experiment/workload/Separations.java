@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>when a process starts and its seeds cannot tell it of all the others.
  * </ul>
  *
- * It ends {@link #RECONCILING} after those faults are over and all processes list each other.
+ * It ends {@link #RECONCILING} after those faults are over and all processes list each other, and later by the time that the
+ * sides' messages wait behind states on a slow link.
  */
 final class Separations {
     /** The time that two sides get to settle on one holder. */
@@ -34,11 +35,13 @@ final class Separations {
 
     private final Stage stage;
     private final Duration failoverDelay;
+    private final Duration queueing;
     private @Nullable Duration faultsSince;
     private Duration lastFault = RECOVERY.negated();
     private @Nullable Duration splitUntil;
 
-    Separations(Stage stage, Duration failoverDelay) {
+    Separations(Stage stage, Duration failoverDelay, Duration queueing) {
+        this.queueing = queueing;
         this.stage = stage;
         this.failoverDelay = failoverDelay;
     }
@@ -46,6 +49,11 @@ final class Separations {
     /** Returns whether there has been a split at or after that time. */
     boolean splitSince(Duration time) {
         return splitUntil != null && splitUntil.compareTo(time) >= 0;
+    }
+
+    /** Returns whether the sides of a split may not have settled on one holder yet. */
+    boolean reconciling() {
+        return splitSince(stage.now().minus(queueing));
     }
 
     void started(Instance instance) {
