@@ -225,7 +225,10 @@ public final class SharedState {
                 && future.isAheadOnlyHere(entry, now);
     }
 
-    /** This process has its own latest write. A greater one of its own is therefore older, and from before a restamping. */
+    /**
+     * Recognizes an own write from before a restamping. This process holds its latest write, so a greater one of its
+     * own must be older.
+     */
     private boolean isOwnPredecessor(Entry entry, @Nullable Entry before) {
         return before != null
                 && before.writer() == replica
@@ -276,8 +279,8 @@ public final class SharedState {
     }
 
     /**
-     * This node has joined the member at that address. If that takes part, the node compares with it without waiting for the next tick, and
-     * offers it what it wrote before: nobody has heard of that. If it takes no part, or is leaving, another member gets the offer.
+     * Compares at once with a member that this node has just joined, and offers it the earlier own writes, which nobody
+     * has heard of. If that member takes no part or is leaving, another one gets the offer.
      */
     public void compareWith(Address address, long now, Outbox out) {
         Member member = config.enabled() ? partners.at(address) : null;

@@ -2,6 +2,7 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.state.BackupWriter;
 import java.io.IOException;
@@ -33,6 +34,9 @@ public final class SetAsideFiles {
 
     /** Saves the entries, and returns a sentence for the log that says where they are, or why they are nowhere. */
     public String save(List<Entry> entries) {
+        if (entries.stream().allMatch(entry -> entry.id().kind() == StateKind.FACT)) {
+            return "Facts are not saved: their member writes them again";
+        }
         try {
             Path target = file;
             if (target == null

@@ -29,6 +29,9 @@ final class Handover {
     /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
     private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A member that returns from a silence is in the catalog again by then. A guess: it takes one round of gossip. */
+    private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /**
      * RUNNING becomes LEAVING with {@link #leave}. Both become STOPPED when nothing is left to give, when the time is up,
      * or when the node stops or announces a restart.
@@ -58,6 +61,9 @@ final class Handover {
     private @Nullable Round round;
     private Runnable cancelRetry = () -> {};
     private long beganNanos;
+
+    /** How many members have just returned, and may be missing from the map only because their services are not listed yet. */
+    private int returning;
 
     Handover(Host host, HandoverSettings settings, PartitionMap map, boolean amongService) {
         Routes routes = new Routes(host);
@@ -94,7 +100,11 @@ final class Handover {
         if (phase == Phase.STOPPED) {
             return;
         }
-        boolean changed = silences.follow() || stage != arrival || next.version() != map.version();
+        boolean returned = silences.follow();
+        if (returned && amongService) {
+            awaitListing();
+        }
+        boolean changed = returned || stage != arrival || next.version() != map.version();
         map = next;
         peers.follow(next);
         absentees.follow(next);
@@ -110,6 +120,17 @@ final class Handover {
             restart();
         }
         stopIfDone();
+    }
+
+    private void awaitListing() {
+        returning++;
+        host.loop()
+                .schedule(
+                        () -> {
+                            returning--;
+                            stopIfDone();
+                        },
+                        RETURN_NANOS);
     }
 
     private void restart() {
@@ -298,7 +319,7 @@ final class Handover {
         }
         if (holdings.partitions().isEmpty()) {
             stop();
-        } else if (map.members().isEmpty() && silences.awaited().isEmpty() && !peers.anyMayStay()) {
+        } else if (map.members().isEmpty() && silences.awaited().isEmpty() && returning == 0 && !peers.anyMayStay()) {
             log.info(
                     "{}: no other member takes part in partitions '{}'. The state of {} partitions ends with this node",
                     host.name(),
