@@ -16,18 +16,27 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Sort;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
@@ -44,7 +53,21 @@ class DropInTest {
     @Configuration(proxyBeanMethods = false)
     @EnableAutoConfiguration
     @EnableCaching
+    @Import(Orders.class)
     static class App {}
+
+    /** Each result tells how many were loaded so far. */
+    static class Orders {
+        private int loads;
+
+        @Cacheable("orders")
+        public int find(String customer, Pageable page) {
+            return ++loads;
+        }
+
+        @CacheEvict("orders")
+        public void changed(String customer, Pageable page) {}
+    }
 
     private static final class EmptyTransactions extends AbstractPlatformTransactionManager {
         @Override
@@ -128,6 +151,32 @@ class DropInTest {
         sim.run(ofMillis(50));
 
         assertNull(there.get(new SimpleKey(1, new MimeType("text", "html"))));
+    }
+
+    static Stream<Supplier<Pageable>> pages() {
+        return Stream.of(
+                () -> PageRequest.of(0, 20),
+                () -> PageRequest.of(0, 20, Sort.by(Sort.Order.desc("date").nullsLast())),
+                Pageable::unpaged);
+    }
+
+    @ParameterizedTest
+    @MethodSource("pages")
+    void a_pageable_is_a_key(Supplier<Pageable> page) {
+        start(Map.of());
+        start(Map.of());
+        Orders here = contexts.get(0).getBean(Orders.class);
+        Orders there = contexts.get(1).getBean(Orders.class);
+        Pageable next = PageRequest.of(1, 20);
+        for (Orders orders : List.of(here, there, here, there)) {
+            assertEquals(List.of(1, 2), List.of(orders.find("ann", page.get()), orders.find("ann", next)));
+        }
+
+        here.changed("ann", page.get());
+        sim.run(ofMillis(50));
+
+        assertEquals(List.of(3, 2), List.of(here.find("ann", page.get()), here.find("ann", next)));
+        assertEquals(3, there.find("ann", page.get()));
     }
 
     @Test
