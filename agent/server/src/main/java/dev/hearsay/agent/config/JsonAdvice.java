@@ -7,11 +7,14 @@ import java.util.regex.Pattern;
 final class JsonAdvice {
     private static final Pattern UNEXPECTED = Pattern.compile("^Unexpected character \\('(.)'");
 
+    /** Jackson names the option that would allow the mistake, and no user can set it. */
+    private static final String PARSER_OPTION = "( \\(not recognized as one since |: enable `).*";
+
     private JsonAdvice() {}
 
     /** Returns the complaint in one line, with advice if the mistake is a common one. */
     static String with(String complaint) {
-        String line = complaint.lines().findFirst().orElse("").replaceFirst(" \\(not recognized as one since .*", "");
+        String line = complaint.lines().findFirst().orElse("").replaceFirst(PARSER_OPTION, "");
         Matcher unexpected = UNEXPECTED.matcher(line);
         String advice = unexpected.find() ? about(unexpected.group(1)) : "";
         if (line.startsWith("Unrecognized token")) {

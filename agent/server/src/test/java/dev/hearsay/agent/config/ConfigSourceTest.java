@@ -308,6 +308,7 @@ class ConfigSourceTest {
                 "x.yaml|bind: &x \"1.2.3.4\"~node_name: *x~|line 2, key 'node_name': an alias (*name) is not understood",
                 "x.yaml|node_name: a~---~node_name: b~|there is something behind the end",
                 "x.yaml|- a~|line 1: the file must hold an object",
+                "x.json|{\"protocol\": NaN}|line 1, key 'protocol': it is not well-formed JSON: Non-standard token 'NaN'",
             })
     void aBadFileIsNamedWithLineAndKey(String name, String content, String problem) throws Exception {
         Path file = write(name, content.replace('~', '\n'));
@@ -315,6 +316,7 @@ class ConfigSourceTest {
         assertTrue(e.getMessage().startsWith(file + (problem.startsWith("line") ? ", " : "")), e.getMessage());
         assertTrue(e.getMessage().contains(problem), e.getMessage());
         assertEquals(1, e.getMessage().lines().count(), e.getMessage());
+        assertFalse(e.getMessage().contains("Feature"), e.getMessage());
     }
 
     @ParameterizedTest
