@@ -40,4 +40,23 @@
       <artifactId>spring-cloud-starter-consul-discovery</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- For SpringBootAdminTest. -->
+    <profile>
+      <id>spring-boot-admin</id>
+      <activation>
+        <property>
+          <name>with.admin</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>de.codecentric</groupId>
+          <artifactId>spring-boot-admin-starter-server</artifactId>
+          <version>3.5.5</version>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

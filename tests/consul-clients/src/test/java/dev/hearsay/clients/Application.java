@@ -19,20 +19,19 @@ import java.util.stream.Stream;
  * have changed. When its input ends, it deregisters and exits.
  */
 record Application(String name, Program program) implements Client {
-    /** Starts the program that Maven has built in {@code apps/NAME}. */
-    static Application java(String name) throws IOException {
+    /** Starts the program that Maven has built in {@code apps/NAME}, with these options of the JVM. */
+    static Application java(String name, String... options) throws IOException {
         Path built = Path.of("apps", name, "target");
         String classPath =
                 built.resolve("classes") + File.pathSeparator + Files.readString(built.resolve("classpath.txt"));
-        return start(
-                name,
+        List<String> command = new ArrayList<>(List.of(
                 System.getProperty("java.home") + "/bin/java",
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
-                "-Xmx256m",
-                "-cp",
-                classPath,
-                "dev.hearsay.clients.app.Follow");
+                "-Xmx256m"));
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", classPath, "dev.hearsay.clients.app.Follow"));
+        return start(name, command.toArray(String[]::new));
     }
 
     static Application python() throws IOException, InterruptedException {

@@ -30,6 +30,7 @@ final class Http {
 
     private static HttpURLConnection open(String where) throws IOException {
         var request = (HttpURLConnection) URI.create("http://" + where).toURL().openConnection(Proxy.NO_PROXY);
+        request.setRequestProperty("Accept", "application/json");
         request.setReadTimeout(30_000);
         return request;
     }
