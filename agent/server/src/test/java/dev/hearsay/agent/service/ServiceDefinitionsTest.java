@@ -97,6 +97,7 @@ class ServiceDefinitionsTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             'HealthCheck':{'TTL':'1s'}                    | HealthCheck
             'Check':{'TTL':'1s','Deregister':'1m'}        | Check.Deregister
+            'Check':{'GRPC':'dns:///a:1','Interval':'1s'} | Check.GRPC
             'Address':'0.0.0.0'                           | Address
             'Address':'::'                                | Address
             'Address':'[::]'                              | Address
