@@ -3,6 +3,8 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.membership.Member;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -55,7 +57,10 @@ final class Offers {
         Member to = due && preferred == null ? partners.pickExcept(tried) : preferred;
         if (due && to != null) {
             tried.add(to.name());
-            offer(to.address(), unreplicated.entries(), out);
+            // The newest first: the others may have older ones from an earlier process, and one chunk may not hold all.
+            List<Entry> own = new ArrayList<>(unreplicated.entries());
+            Collections.reverse(own);
+            offer(to.address(), own, out);
         } else {
             tried.clear();
         }

@@ -80,9 +80,17 @@ final class Separations {
                 && stage.instances().stream()
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
         boolean lasts = splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther());
-        if ((begins || hindersJoin || lasts) && !splitSince(now.plus(RECONCILING))) {
+        if ((begins || hindersJoin || joinIsStuckInQueue() || lasts) && !splitSince(now.plus(RECONCILING))) {
             splitUntil = now.plus(RECONCILING);
         }
+    }
+
+    /** States that a slow link has taken, even those of a killed process, can keep a newcomer from its seeds until its join times out. */
+    private boolean joinIsStuckInQueue() {
+        return queueing.toNanos() >= stage.config().streamTimeoutNanos()
+                && stage.instances().stream()
+                        .anyMatch(each -> stage.now().minus(each.startedAt()).compareTo(JOINING) < 0
+                                && each.cluster().members().size() == 1);
     }
 
     private boolean separates(Disturbance disturbance) {
