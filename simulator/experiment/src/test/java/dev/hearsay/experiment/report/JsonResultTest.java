@@ -35,9 +35,9 @@ class JsonResultTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "| no result of a run",
-                "[] | no result of a run",
-                "{\"seed\":1} | no result of a run",
+                "| not the result of a run",
+                "[] | not the result of a run",
+                "{\"seed\":1} | not the result of a run",
                 "{\"format\":2} | its format is 2, this version reads 1",
                 "{\"format\":99999999999} | its format is 99999999999, this version reads 1",
                 "{\"format\":\"1\"} | its format is 1",
