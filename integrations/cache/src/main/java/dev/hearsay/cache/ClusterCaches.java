@@ -11,6 +11,7 @@ import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import java.nio.charset.StandardCharsets;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -24,6 +25,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +64,7 @@ public final class ClusterCaches implements AutoCloseable {
         digest = new KeyDigest(builder.identities);
         scheduler = builder.scheduler == null ? ownScheduler() : builder.scheduler;
         freshness = new Freshness(group, local);
-        publisher = new Publisher(group, scheduler);
+        publisher = new Publisher(group, scheduler, builder.random.nextLong());
     }
 
     /** Returns a builder for caches on this node, which must take part in shared state. */
@@ -173,6 +175,7 @@ public final class ClusterCaches implements AutoCloseable {
         private Duration giveUpAfter = Duration.ofMinutes(1);
         private @Nullable ScheduledExecutorService scheduler;
         private Ticker ticker = Ticker.systemTicker();
+        private RandomGenerator random = new SecureRandom();
 
         private Builder(Cluster cluster) {
             this.cluster = cluster;
@@ -239,6 +242,12 @@ public final class ClusterCaches implements AutoCloseable {
         public Builder scheduler(ScheduledExecutorService scheduler, Ticker ticker) {
             this.scheduler = requireNonNull(scheduler, "scheduler is null");
             this.ticker = requireNonNull(ticker, "ticker is null");
+            return this;
+        }
+
+        /** Replaces the source of session numbers, so that a simulation repeats exactly. It must never give a number twice. */
+        public Builder random(RandomGenerator random) {
+            this.random = requireNonNull(random, "random is null");
             return this;
         }
 

@@ -1,6 +1,5 @@
 package dev.hearsay.cache;
 
-import java.security.SecureRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -15,7 +14,7 @@ final class InvalidationLog {
 
     private record Logged(Invalidation invalidation, long number, long nanos) {}
 
-    private final long session = new SecureRandom().nextLong();
+    private final long session;
     private final Deque<Logged> recent = new ArrayDeque<>();
     /** In ascending order of the numbers. */
     private final Map<Integer, Long> truncated = new LinkedHashMap<>();
@@ -24,7 +23,8 @@ final class InvalidationLog {
     private long sequence;
     private long forgotten;
 
-    InvalidationLog(long keepNanos) {
+    InvalidationLog(long session, long keepNanos) {
+        this.session = session;
         this.keepNanos = keepNanos;
     }
 

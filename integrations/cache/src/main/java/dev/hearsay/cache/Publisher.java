@@ -31,10 +31,10 @@ final class Publisher {
     private volatile boolean retired;
     private volatile boolean refused;
 
-    Publisher(Group group, ScheduledExecutorService scheduler) {
+    Publisher(Group group, ScheduledExecutorService scheduler, long session) {
         this.group = group;
         this.scheduler = scheduler;
-        this.log = new InvalidationLog(group.stalenessNanos());
+        this.log = new InvalidationLog(session, group.stalenessNanos());
     }
 
     /** Returns whether this instance takes part in the group. */

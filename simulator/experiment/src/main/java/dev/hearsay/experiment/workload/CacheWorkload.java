@@ -99,6 +99,7 @@ public final class CacheWorkload implements WorkloadType {
         private final Map<Integer, List<Instance>> witnessesOfLeave = new LinkedHashMap<>();
         private Duration workedAt = Duration.ZERO;
         private int group;
+        private long sessions;
 
         Run(Stage stage, Duration every, Duration bound, boolean closeFirst, boolean regroup) {
             this.stage = stage;
@@ -135,6 +136,7 @@ public final class CacheWorkload implements WorkloadType {
                     instance.id(),
                     ClusterCaches.builder(instance.cluster())
                             .scheduler(instance.scheduler(), instance::nanoTime)
+                            .random(() -> ++sessions)
                             .maxStaleness(bound)
                             .giveUpAfter(GIVE_UP_AFTER)
                             .group("group-" + group)
