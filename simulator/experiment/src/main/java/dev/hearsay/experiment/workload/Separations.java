@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>when a process starts and its seeds cannot tell it of all the others.
  * </ul>
  *
- * It ends {@link #RECONCILING} after those faults are over and all processes list each other, and later by the time that the
+ * It ends {@link #RECONCILING} after those faults are over and all processes list exactly each other, and later by the time that the
  * sides' messages wait behind states on a slow link.
  */
 final class Separations {
@@ -79,7 +79,8 @@ final class Separations {
         boolean hindersJoin = fault
                 && stage.instances().stream()
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
-        boolean lasts = splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther());
+        boolean lasts =
+                splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
         if ((begins || hindersJoin || joinIsStuckInQueue() || lasts) && !splitSince(now.plus(RECONCILING))) {
             splitUntil = now.plus(RECONCILING);
         }

@@ -93,6 +93,7 @@ public final class TopicsWorkload implements WorkloadType {
         private final Stage stage;
         private final int topics;
         private final int maxBytes;
+        private final Duration churn;
         private final TopicReader.Ledger ledger = new TopicReader.Ledger();
         private final List<Subscriber> subscribers = new ArrayList<>();
         private final List<Instance> awaitingFutures = new ArrayList<>();
@@ -101,6 +102,7 @@ public final class TopicsWorkload implements WorkloadType {
             this.stage = stage;
             this.topics = topics;
             this.maxBytes = maxBytes;
+            this.churn = churn;
             stage.work(every, this::publish);
             stage.work(churn, this::resubscribe);
             Conditions.aroundFaults(stage, () -> stage.active().forEach(this::publish));
@@ -175,9 +177,20 @@ public final class TopicsWorkload implements WorkloadType {
                     .publish(ByteBuffer.allocate(bytes).putInt(message.number()).array())
                     .whenComplete((done, failure) -> awaitingFutures.remove(publisher));
             List<Instance> all = stage.instances();
-            if (all.stream().allMatch(one -> all.stream().allMatch(other -> Conditions.knows(one, other)))) {
+            if (!historyMayFillLink()
+                    && all.stream().allMatch(one -> all.stream().allMatch(other -> Conditions.knows(one, other)))) {
                 stage.after(DELIVERY, () -> checkDelivery(message));
             }
+        }
+
+        /**
+         * Returns whether new subscribers need a quarter of a link for the publishers' histories, in which one message of
+         * twenty is large. New messages then wait behind them for any time, and only the final check applies.
+         */
+        private boolean historyMayFillLink() {
+            long bandwidth = stage.network().bandwidth();
+            long bytes = (long) stage.machines() * topics * Topic.MAX_HISTORY * maxBytes / 40;
+            return bandwidth > 0 && 1_000 * bytes / bandwidth > churn.toMillis() / 4;
         }
 
         private void checkDelivery(TopicReader.Message message) {
