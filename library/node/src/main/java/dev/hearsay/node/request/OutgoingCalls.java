@@ -213,6 +213,10 @@ final class OutgoingCalls {
                     try {
                         result.complete(decoder.decode(body));
                     } catch (RuntimeException | Error e) {
+                        if (body.length == 0) {
+                            e.addSuppressed(new IllegalStateException(
+                                    this + " got an empty reply. Its handler may have returned null"));
+                        }
                         fail(e);
                     }
                 });
