@@ -151,7 +151,7 @@ class AdmissionOverSocketsTest {
                         + "the one it listens on or advertises",
                 error(Nodes.builder("a").allow("10.0.0.0/8")));
         assertTrue(error(Nodes.builder("a").allow()).startsWith("allowed networks are []: "));
-        assertTrue(error(Nodes.builder("a_b").validateNames(true)).startsWith("name 'a_b' breaks the rule"));
+        assertTrue(error(Nodes.builder("a_b").validateNames(true)).startsWith("name 'a_b' is refused"));
         assertThrows(IllegalArgumentException.class, () -> Nodes.builder("a").allow("10.0.0.1/8"));
         nodes.start(Nodes.builder("a-b")
                 .allow("10.0.0.0/8")

@@ -60,7 +60,7 @@ class MismatchInteropTest {
                 outside);
         String named =
                 run(1, AgentProcess.hearsay(here[0], here[1], here[2], here[3], "-validate-node-names", "-node=a_b"));
-        assertTrue(named.contains("==> Failed to start the Hearsay agent: name 'a_b' breaks the rule"), named);
+        assertTrue(named.contains("==> Failed to start the Hearsay agent: name 'a_b' is refused"), named);
     }
 
     private static void weAreTold(AgentProcess ours, int seed, String words) throws Exception {

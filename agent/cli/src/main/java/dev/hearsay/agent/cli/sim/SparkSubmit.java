@@ -64,7 +64,8 @@ record SparkSubmit(Path program, Path jar) {
             return Path.of(named);
         }
         Path beside = here.resolve(JAR);
-        Path built = here.resolve("../../../simulator/spark/target").resolve(JAR).normalize();
+        Path built =
+                here.resolve("../../../simulator/spark/target").resolve(JAR).normalize();
         for (Path jar : List.of(beside, built)) {
             if (Files.isRegularFile(jar)) {
                 return jar;
