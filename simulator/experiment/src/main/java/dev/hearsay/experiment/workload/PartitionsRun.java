@@ -220,7 +220,7 @@ final class PartitionsRun implements WorkloadRun {
         List<Worker> holders = holders(partition);
         // A leaver whose executor is stuck gives up on its calls of onRelease.
         if (holders.size() > 1
-                && !separations.reconciling()
+                && !separations.reconcilingSince(stage.now())
                 && holders.stream().noneMatch(this::timedOut)
                 && !leftOverFromSplit(partition, holders.get(0))) {
             throw stage.violation(null, "partition " + partition + " has two holders\n" + names(holders));
@@ -239,7 +239,7 @@ final class PartitionsRun implements WorkloadRun {
     private boolean mayBeLost(Release release) {
         Worker by = release.by();
         // A crash may also hit the member that has taken the state, before its onAcquire.
-        if (separations.splitSince(release.at())
+        if (separations.reconcilingSince(release.at())
                 || stage.disturbedSince(release.at(), each -> each.kind() == Kind.CRASH)) {
             return true;
         }

@@ -51,9 +51,9 @@ final class Separations {
         return splitUntil != null && splitUntil.compareTo(time) >= 0;
     }
 
-    /** Returns whether the sides of a split may not have settled on one holder yet. */
-    boolean reconciling() {
-        return splitSince(stage.now().minus(queueing));
+    /** Returns whether the sides of a split may have been unsettled at or after that time. */
+    boolean reconcilingSince(Duration time) {
+        return splitSince(time.minus(queueing));
     }
 
     void started(Instance instance) {
