@@ -153,6 +153,10 @@ final class Suspicion {
         evidenceAt = Math.min(now, deadline());
     }
 
+    boolean hasAnswered() {
+        return answered;
+    }
+
     /** Restarts the shortest timeout, because the member has shown that it is alive. */
     void answered(long now) {
         answered = true;

@@ -103,6 +103,12 @@ public final class Suspicions {
                         member, suspicion.accusers(), now - suspicion.since(), Math.max(0, deadline(suspicion) - now));
     }
 
+    /** Returns whether the member is suspect, and has answered a probe without refuting. */
+    public boolean answersOnly(Member member) {
+        Suspicion suspicion = suspicions.get(member.name());
+        return suspicion != null && suspicion.hasAnswered();
+    }
+
     // ---- Evidence: what this node sees itself
 
     /** Probes a member that there is reason to doubt, and accuses it if it does not answer. */

@@ -123,6 +123,9 @@ public final class AntiEntropy {
         List<Member> partner =
                 Sampling.pickLive(table, 1, random, m -> !node.isSelf(m) && m.state() == MemberState.ALIVE);
         if (partner.isEmpty()) {
+            partner = answeringSuspect();
+        }
+        if (partner.isEmpty()) {
             out.schedule(interval.next(false), new Timer.PushPullTick());
             return;
         }
@@ -138,6 +141,16 @@ public final class AntiEntropy {
         } else {
             begin(PendingSync.periodic(with, Kind.PUSH_PULL), false, out);
         }
+    }
+
+    /** Finds a partner when all others are suspect. They may have restarted, and not know to whom they should refute. */
+    private List<Member> answeringSuspect() {
+        for (int i = 0; i < table.live(); i++) {
+            if (membership.suspicions().answersOnly(table.at(i))) {
+                return List.of(table.at(i));
+            }
+        }
+        return List.of();
     }
 
     /**
