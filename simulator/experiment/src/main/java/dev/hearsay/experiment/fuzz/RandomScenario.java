@@ -95,7 +95,12 @@ public final class RandomScenario {
             putUnlessEmpty(config, "state", settings.state());
         }
         putUnlessEmpty(root, "config", config);
-        putUnlessEmpty(root, "network", network(wan));
+        Map<String, Object> network = network(wan);
+        if ("0".equals(config.get("indirectProbes")) && "false".equals(config.get("streamProbes"))) {
+            // Each lost ping would be a suspicion, so a run could end during one.
+            network.remove("loss");
+        }
+        putUnlessEmpty(root, "network", network);
         List<Object> faults = new RandomFaults(dice, members, zones).make();
         if (!faults.isEmpty()) {
             root.put("faults", faults);
