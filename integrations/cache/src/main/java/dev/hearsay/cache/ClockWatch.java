@@ -18,18 +18,28 @@ final class ClockWatch {
     private final Map<String, Long> refusedNanos = new TreeMap<>();
 
     private Set<QuarantinedEntry> seen = Set.of();
+    private long refusals;
 
     ClockWatch(Group group) {
         this.group = group;
     }
 
-    /** Takes the node's latest refusals. Those of the previous call are no news. */
+    /**
+     * Takes the node's latest refusals, the oldest first. A refusal is new if it looks new, or if the node's count says so:
+     * while a clock that was set back catches up with its stamps, all its heartbeats look alike.
+     */
     void onQuarantine(List<QuarantinedEntry> entries, long now) {
-        for (QuarantinedEntry entry : entries) {
+        long before = refusals;
+        if (!entries.isEmpty()) {
+            refusals = Long.parseLong(group.cluster().state().stats().getOrDefault("quarantined", "0"));
+        }
+        for (int i = 0; i < entries.size(); i++) {
+            QuarantinedEntry entry = entries.get(i);
+            boolean counted = entries.size() - i <= refusals - before;
             if (entry.type().equals(StateType.FACT.text())
                     && entry.key().text().equals(group.factKey())
                     && entry.reason().contains("ahead")
-                    && !seen.contains(entry)) {
+                    && (counted || !seen.contains(entry))) {
                 refusedNanos.put(entry.collection(), now);
             }
         }
