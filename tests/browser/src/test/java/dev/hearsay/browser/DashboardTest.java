@@ -279,7 +279,7 @@ class DashboardTest {
             browser.accessible("the form for the token");
             browser.type("#token-input", "another-token-than-it")
                     .click("#token-submit")
-                    .says("#token-problem", "refuses");
+                    .says("#token-problem", "refused");
             browser.type("#token-input", TOKEN).click("#token-submit");
             phase("live");
             row("orders-6", "alive");

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,7 +66,9 @@ final class Transfers {
 
     /** Returns whether this node has asked the member for this state, and was not refused. */
     boolean begun(String member, Inventory.Item item) {
-        Transfer transfer = transfers.getOrDefault(item.partition(), Map.of()).get(new Source(member, item.lineage()));
+        Transfer transfer = transfers
+                .getOrDefault(item.partition(), Collections.emptyMap())
+                .get(new Source(member, item.lineage()));
         return transfer != null && !transfer.refused();
     }
 

@@ -188,7 +188,7 @@ function aboutCards(app) {
       "All metrics",
       null,
       el("div", { class: "row" }, el("label", { for: "stats-filter" }, "Filter"), filter),
-      el("div", { class: "scroll stats", tabIndex: 0, role: "region", "aria-label": "All metrics" }, table),
+      el("div", { class: "scroll stats", tabIndex: 0, role: "region", "aria-label": "Table of all metrics" }, table),
     ),
     draw: (changed) => {
       if (changed.has("agent") || changed.has("shown")) {
