@@ -37,8 +37,11 @@
     <module>library/api</module>
     <module>library/node</module>
     <module>library/net</module>
+    <module>library/gossipsub</module>
     <module>integrations/spring-boot-starter</module>
     <module>simulator/sim</module>
+    <module>simulator/gossipsub</module>
+    <module>library/learning</module>
     <module>simulator/lab</module>
     <module>integrations/cache</module>
     <module>simulator/experiment</module>
@@ -54,6 +57,9 @@
     <module>examples/dynamo</module>
     <module>examples/feature-flags</module>
     <module>examples/web-shop</module>
+    <module>examples/coin</module>
+    <module>examples/agents</module>
+    <module>examples/learning</module>
     <module>bench</module>
     <module>tests/repository</module>
     <module>tests/compatibility</module>
@@ -205,6 +211,21 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-gossipsub</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-gossipsub-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-learning</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -682,6 +703,8 @@
         <module>tests/browser</module>
         <module>tests/hosts</module>
         <module>tests/conformance</module>
+        <module>tests/libp2p</module>
+        <module>tests/assistants</module>
         <module>tests/consul-clients/apps</module>
         <module>tests/consul-clients</module>
         <module>tests/fuzz</module>

@@ -26,18 +26,21 @@ final class Direction {
             entry("library/api", Set.of("library/wire")),
             entry("library/node", Set.of("library/api")),
             entry("library/net", Set.of("library/node")),
+            entry("library/gossipsub", Set.of("library/api")),
+            entry("library/learning", Set.of("library/api")),
             entry("integrations/cache", Set.of("library/node")),
             entry("integrations/spring-boot-starter", Set.of("library/net")),
             entry("simulator/sim", Set.of("library/node")),
-            entry("simulator/lab", Set.of("simulator/sim")),
-            entry("simulator/experiment", Set.of("simulator/sim", "integrations/cache")),
+            entry("simulator/gossipsub", Set.of("simulator/sim", "library/gossipsub")),
+            entry("simulator/lab", Set.of("simulator/gossipsub")),
+            entry("simulator/experiment", Set.of("simulator/gossipsub", "integrations/cache")),
             entry("simulator/spark", Set.of("simulator/experiment")),
             entry("agent/web", Set.of()),
-            entry("agent/server", Set.of("library/net", "agent/web")),
+            entry("agent/server", Set.of("library/net", "library/learning", "agent/web")),
             entry("agent/cli", Set.of("agent/server", "simulator/experiment")));
 
     /** Examples stand on what is published. */
-    private static final Set<String> BELOW_EXAMPLES = Set.of("integrations/spring-boot-starter", "simulator/sim");
+    private static final Set<String> BELOW_EXAMPLES = Set.of("integrations/spring-boot-starter", "simulator/gossipsub", "library/learning");
 
     /**
      * The components of the core, each allowed to use those before it. They share the vocabulary in {@code dev.hearsay.core};

@@ -1,0 +1,5 @@
+/** GossipSub peers in virtual time. */
+@NullMarked
+package dev.hearsay.gossipsub.sim;
+
+import org.jspecify.annotations.NullMarked;
