@@ -1,0 +1,11 @@
+package dev.hearsay.api.lease;
+
+/** A lease or claim could not be decided, or a limit was reached. The message says why. */
+public final class LeaseException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    /** Creates a failure without a stack, which would show only the node's loop. */
+    public LeaseException(String message) {
+        super(message, null, true, false);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.hearsay.api.lease;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the voters have answered to {@link Leases#status}.
+ *
+ * @param voters by name; immutable
+ * @param leases the held leases, by name; immutable. It may be incomplete if there is a problem
+ * @param problem why no lease can be granted at present, as a sentence for people
+ */
+public record LeaseStatus(List<Voter> voters, List<Holder> leases, Optional<String> problem) {
+    /**
+     * A voter as the asking member sees it.
+     *
+     * @param name of the member
+     * @param state whether it votes
+     */
+    public record Voter(String name, State state) {}
+
+    /** Whether a voter votes, or why it does not. */
+    public enum State {
+        /** It votes. */
+        READY("ready"),
+        /** It has started less than {@link Leases#TERM} ago. */
+        STARTING("starting"),
+        /** It does not answer, is unknown, or runs a release without leases. */
+        UNREACHABLE("unreachable"),
+        /** It names other voters, or knows a member that does. */
+        DISAGREES("disagrees"),
+        /** Its wall clock is or was far from the others', so it renews leases but agrees to no new one. */
+        CLOCK_SKEW("clock-skew");
+
+        private final String text;
+
+        State(String text) {
+            this.text = text;
+        }
+
+        /** Returns the lower-case word for the state. */
+        public String text() {
+            return text;
+        }
+    }
+}

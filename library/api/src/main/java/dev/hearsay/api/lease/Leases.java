@@ -1,0 +1,139 @@
+package dev.hearsay.api.lease;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Gives a name to one member at a time, under one of two rules.
+ *
+ * <ul>
+ *   <li>A {@link Lease} <b>never has two holders</b>. It needs a majority of the voters that the node's builder names,
+ *       so it may have none.
+ *   <li>A {@link Claim} <b>has a holder on each side of a split</b>. It needs no setting, and asks all live members.
+ * </ul>
+ *
+ * <pre>{@code
+ * Leases leases = Leases.of(cluster);
+ * leases.lead("billing", lease -> {
+ *     while (lease.isHeld()) bill(lease.token());
+ * });
+ * leases.tryClaim("task/17").join().ifPresent(claim -> { try (claim) { work(); } });
+ * }</pre>
+ *
+ * <p>Leases and claims have separate names. Neither is reentrant: a member that holds a name cannot take it again.
+ *
+ * <p>Any thread may call any method, and none blocks. Nothing may be null. A name has 1 to {@value #MAX_NAME_BYTES}
+ * bytes of UTF-8, or the call throws {@link IllegalArgumentException}. The methods for leases throw
+ * {@link IllegalStateException} if the node has no voters. Futures fail with {@link LeaseException} at a limit, and with
+ * {@link IllegalStateException} when the node closes. Cancelling a future withdraws the request.
+ */
+public interface Leases {
+    /** How long a vote for a lease lasts, and how long a voter abstains after its start. */
+    Duration TERM = Duration.ofSeconds(5);
+
+    /** The most bytes in a name. */
+    int MAX_NAME_BYTES = 1024;
+
+    /** The most leases that one member holds or waits for. */
+    int MAX_LEASES = 1_000;
+
+    /** The most names that one member claims or waits for. */
+    int MAX_CLAIMS = 10_000;
+
+    /**
+     * Returns the leases and claims of a node.
+     *
+     * @throws IllegalStateException on bare memberlist
+     */
+    static Leases of(Cluster cluster) {
+        return requireNonNull(cluster, "cluster is null").feature(Leases.class);
+    }
+
+    /** Work that runs while its member holds a lease. */
+    @FunctionalInterface
+    interface Job {
+        /** Works until it is done or interrupted, or until {@link Lease#isHeld} is false. */
+        void run(Lease lease) throws Exception;
+    }
+
+    // ---- leases
+
+    /**
+     * Runs the job whenever this member gets the lease, on a thread of the application's executor. That thread is
+     * interrupted when the lease ends. When the job returns or throws, the member releases the lease, and competes again
+     * a second later.
+     *
+     * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
+     * In virtual time nothing may block: use {@link #hold} there.
+     */
+    Cluster.Subscription lead(String name, Job job);
+
+    /** Waits for the lease, for as long as it takes. The node renews it until it is closed. */
+    CompletableFuture<Lease> hold(String name);
+
+    /**
+     * Takes the lease, or completes empty if it has a holder. A killed holder counts until its votes expire. Fails with a
+     * {@link LeaseException} that says why if no majority has decided within 10 s.
+     */
+    CompletableFuture<Optional<Lease>> tryHold(String name);
+
+    /**
+     * Asks the voters who holds a lease. The answer may be out of date when it arrives. Fails with
+     * {@link LeaseException} if no majority can tell.
+     */
+    CompletableFuture<Optional<Holder>> holder(String name);
+
+    /** Asks the voters for their state and all leases. Takes a second at most, and also works without voters. */
+    CompletableFuture<LeaseStatus> status();
+
+    /** Returns the names of the voters in order, or an empty list. Immutable. */
+    List<String> voters();
+
+    /**
+     * Completes when this member can vote, {@link #TERM} after its start, or at once if it is no voter. A rolling restart
+     * that waits for this does not disturb the holders.
+     */
+    CompletableFuture<Void> ready();
+
+    // ---- claims
+
+    /** Claims one name; see {@link #tryClaim(Collection)}. */
+    default CompletableFuture<Optional<Claim>> tryClaim(String name) {
+        return tryClaim(Collections.singletonList(name));
+    }
+
+    /**
+     * Claims all of the names or none, and completes empty if one is taken. A name that ends in {@code /} covers all names
+     * that begin with it: {@code src/} and {@code src/Main.java} exclude each other.
+     *
+     * <p>Every live member must agree, so the call waits for a silent one until that counts as failed, and for a join
+     * that is under way. It fails with {@link LeaseException} after 30 s. Members of Serf and of releases without claims
+     * are not asked.
+     */
+    CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names);
+
+    /** Waits until all of the names are free, for as long as it takes, and claims them. */
+    CompletableFuture<Claim> claim(Collection<String> names);
+
+    /**
+     * Returns all claimed names in order, this member's included. The list is this member's copy: it follows the holders
+     * within a round trip, also after a join. Immutable.
+     */
+    List<Holder> claims();
+
+    /** Returns those of {@link #claims()} that exclude a name. */
+    List<Holder> claims(String name);
+
+    /**
+     * Runs the listener on the application's executor after {@link #claims()} has changed. Changes merge while it is
+     * busy.
+     */
+    Cluster.Subscription onClaimsChanged(Runnable listener);
+}
