@@ -2,6 +2,7 @@ package dev.hearsay.agent.consul.http;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.agent.http.server.HttpConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.TooLongFrameException;
@@ -15,25 +16,39 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request from its head until its turn. Access is checked at the head, so a stranger's body takes no memory. The body
+ * A request to Consul's interface, which is collected and answered on the event loop. Access is checked at the head, so a stranger's body takes no memory. The body
  * of a refused request is read and dropped: a client that is still sending would not see the refusal.
  */
-final class IncomingRequest {
-    /** Longest body, as for Consul's values. A longer one gets 413. */
+final class IncomingRequest implements HttpConnection.Incoming {
+    /** The longest body, as for Consul's values. A longer one gets 413. */
     static final int MAX_BODY_BYTES = 512 << 10;
 
     private final Connections server;
+    private final HttpConnection connection;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private @Nullable Request request;
     private @Nullable Refusal refusal;
+    /** Set when its turn begins. */
+    private @Nullable CompletableFuture<Reply> answer;
+
     private boolean keepAlive;
+    private boolean aborted;
     private boolean complete;
 
-    IncomingRequest(Connections server) {
+    IncomingRequest(Connections server, HttpConnection connection) {
         this.server = server;
+        this.connection = connection;
     }
 
-    void add(HttpObject part) {
+    @Override
+    public void add(HttpObject part) {
+        if (complete) {
+            return;
+        }
+        if (connection.pending() > 1 + Connections.MAX_PIPELINED) {
+            connection.close();
+            return;
+        }
         Throwable malformed = part.decoderResult().cause();
         if (malformed != null) {
             refusal = malformed instanceof TooLongFrameException
@@ -60,28 +75,54 @@ final class IncomingRequest {
         }
     }
 
-    boolean complete() {
+    @Override
+    public boolean isFull() {
+        return false;
+    }
+
+    @Override
+    public boolean isReady() {
         return complete;
     }
 
-    /** Whether it asks to wait for a change. */
-    boolean blocking() {
-        return request != null && request.method().equals("GET") && request.has("index");
-    }
-
-    boolean keepAlive() {
-        return keepAlive;
-    }
-
-    CompletableFuture<Reply> answer() {
-        return refusal != null
+    @Override
+    public void start() {
+        server.release(body.size());
+        answer = refusal != null
                 ? CompletableFuture.failedFuture(refusal)
                 : server.routes.answer(requireNonNull(request).withBody(body.toByteArray()));
+        var unused = answer.whenComplete((reply, failure) -> {
+            if (!aborted) {
+                send(failure == null ? reply : Failures.reply(failure));
+            }
+        });
+        if (connection.isInputClosed()) {
+            onInputClosed();
+        }
     }
 
-    /** Gives the body's share of the server's buffer back. */
-    void release() {
-        server.release(body.size());
+    /** A client that closes only its sending side still gets its answers, except one that would have to wait for a change. */
+    @Override
+    public void onInputClosed() {
+        boolean blocking = request != null && request.method().equals("GET") && request.has("index");
+        if (blocking && answer != null && !answer.isDone()) {
+            connection.close();
+        }
+    }
+
+    @Override
+    public void abort() {
+        aborted = true;
+        if (answer == null) {
+            server.release(body.size());
+        } else {
+            answer.cancel(false);
+        }
+    }
+
+    private void send(Reply wanted) {
+        Reply reply = server.unsent.add(wanted);
+        connection.answer(reply.toResponse(), keepAlive).addListener(written -> server.unsent.remove(reply));
     }
 
     private void begin(HttpRequest head) {
@@ -92,6 +133,9 @@ final class IncomingRequest {
             throw new Refusal(403, "Permission denied: " + denial);
         }
         checkLength(HttpUtil.getContentLength(head, 0L));
+        if (HttpUtil.is100ContinueExpected(head) && connection.pending() == 1) {
+            connection.sendContinue();
+        }
     }
 
     private void append(ByteBuf content) {

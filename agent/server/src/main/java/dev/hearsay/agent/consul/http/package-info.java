@@ -1,4 +1,4 @@
-/** HTTP as Consul speaks it: connections, access, routing and blocking queries. One event loop runs all of it. */
+/** HTTP as Consul speaks it: limits, routing and blocking queries. One event loop runs all of it. */
 @NullMarked
 package dev.hearsay.agent.consul.http;
 

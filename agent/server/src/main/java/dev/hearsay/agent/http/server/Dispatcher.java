@@ -5,7 +5,6 @@ import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.HttpRequest;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +54,7 @@ public final class Dispatcher implements AutoCloseable {
         listener.accept(new ChannelInitializer<>() {
             @Override
             protected void initChannel(Channel channel) {
-                dispatcher.accept((SocketChannel) channel);
+                dispatcher.accept(channel);
             }
         });
         return dispatcher;
@@ -93,30 +92,33 @@ public final class Dispatcher implements AutoCloseable {
         threads.shutdown();
     }
 
-    private void accept(SocketChannel channel) {
+    private void accept(Channel channel) {
         countConnection(channel, 1);
         channel.closeFuture().addListener(closed -> countConnection(channel, -1));
         HttpConnection.install(
-                channel, limits, (connection, request) -> threads.execute(() -> run(connection, request)));
+                channel,
+                limits.headerBytes(),
+                limits.idle(),
+                (connection, head) ->
+                        new ThreadedRequest(connection, head, limits, request -> threads.execute(() -> run(request))));
     }
 
     /** At the limit, leaves further clients in the kernel's queue. */
-    private void countConnection(SocketChannel channel, int change) {
+    private void countConnection(Channel channel, int change) {
         connections += change;
         channel.parent().config().setAutoRead(connections < limits.connections());
     }
 
-    private void run(HttpConnection connection, HttpRequest request) {
-        HttpConnection.Body body = connection.new Body(request);
-        Response response = new Response(connection, request, body);
+    private void run(ThreadedRequest request) {
+        Response response = new Response(request);
         String route = null;
         boolean admitted = false;
         try {
-            RequestHead head = parse(request, response);
+            RequestHead head = parse(request.head, response);
             admit(head);
             admitted = true;
             access.check(head, table.isOpen(head.path()), response);
-            route = answer(head, body, response);
+            route = answer(head, request, response);
         } catch (Problem problem) {
             refuse(problem, response);
         } finally {
@@ -125,10 +127,11 @@ public final class Dispatcher implements AutoCloseable {
                 meters.addUnderWay(-1);
             }
             // The decoder invents a GET for what it cannot read.
-            String method =
-                    request.decoderResult().isSuccess() ? request.method().name() : "";
+            String method = request.head.decoderResult().isSuccess()
+                    ? request.head.method().name()
+                    : "";
             meters.answered(method, route, response.status());
-            connection.finish(response.keepsConnection());
+            request.connection.finish(response.keepsConnection());
         }
     }
 

@@ -2,14 +2,14 @@ package dev.hearsay.agent.http.server;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
-import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
@@ -20,91 +20,112 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
-import io.netty.handler.codec.http.LastHttpContent;
-import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
-import java.nio.ByteBuffer;
-import java.util.concurrent.BlockingQueue;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a thread read and write one client's connection as if it were a blocking socket. The event loop queues what it decodes,
- * and starts one request at a time. That request's thread takes the body from the queue and waits for each write.
+ * One client's connection to any of the agent's HTTP interfaces. It passes each decoded part to its request, and gives the
+ * requests their turns in order. It goes on reading during a turn, to notice when the client leaves.
  *
- * <p>Neither direction buffers without bound. If a backup is uploaded faster than it is read, the queue fills and the event
- * loop stops reading. If it is downloaded slowly, the thread waits. Only silence for {@link HttpLimits#idle} ends a transfer.
+ * <p>Between two turns a timeout runs, which closes the connection of a client that sends no further request. During a turn,
+ * the request decides how long to wait. Methods run on the event loop, unless they say otherwise.
  */
-final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
+public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
-    /** Reading pauses at this many queued parts, of at most 8 KiB each. A guess: enough to keep the thread busy. */
-    private static final int MAX_QUEUED = 8;
+    /** The longest piece of a body: as much as Netty reads from a socket at once. */
+    private static final int MAX_PIECE_BYTES = 64 << 10;
 
-    /** In the queue, a body is a ByteBuffer for each piece and then END. BROKEN says that no valid input follows. */
-    private enum Mark {
-        END,
-        BROKEN
+    /** A request, from its head until it is answered. The event loop calls these methods. */
+    public interface Incoming {
+        /** Takes the head, then each piece of the body. A part that could not be decoded is the last. */
+        void add(HttpObject part);
+
+        /** Returns whether the connection must stop reading, until {@link #throttle} asks again. */
+        boolean isFull();
+
+        /** Returns whether enough of it has arrived for its turn. */
+        boolean isReady();
+
+        /** Begins its turn, which lasts until {@link #finish}. */
+        void start();
+
+        /** Says that the client sends no more. It may still read. */
+        void onInputClosed();
+
+        /** Says that no answer can be sent any more. */
+        void abort();
     }
 
-    private final SocketChannel channel;
-    private final long idleMillis;
-    private final BiConsumer<HttpConnection, HttpRequest> start;
-    private final BlockingQueue<Object> queue = new LinkedBlockingQueue<>();
+    private final Channel channel;
+    private final Duration idle;
+    private final BiFunction<HttpConnection, HttpRequest, Incoming> requests;
+    /** The unanswered requests. During a turn, the first is the one being answered. */
+    private final Queue<Pending> pending = new ArrayDeque<>(1);
+
+    private @Nullable Incoming arriving;
+    private @Nullable Future<?> idleTimeout;
+    private boolean busy;
+    private boolean closing;
     private volatile boolean inputClosed;
 
-    // These belong to the event loop.
-    private boolean busy;
-    private boolean answersHead;
-    private boolean closing;
+    private record Pending(Incoming request, boolean headOnly) {}
 
-    /** Sets up the channel. {@code start} hands a request to a thread, which must call {@link #finish}. */
-    static void install(SocketChannel channel, HttpLimits limits, BiConsumer<HttpConnection, HttpRequest> start) {
-        HttpConnection connection = new HttpConnection(channel, limits.idle().toMillis(), start);
+    /**
+     * Sets up a channel.
+     *
+     * @param headBytes the longest request line, and the most bytes of headers
+     * @param idle the timeout between two turns
+     * @param requests makes a request for each head
+     */
+    public static void install(
+            Channel channel, int headBytes, Duration idle, BiFunction<HttpConnection, HttpRequest, Incoming> requests) {
+        HttpConnection connection = new HttpConnection(channel, idle, requests);
         HttpDecoderConfig decoding = new HttpDecoderConfig()
-                .setMaxInitialLineLength(limits.headerBytes())
-                .setMaxHeaderSize(limits.headerBytes())
+                .setMaxInitialLineLength(headBytes)
+                .setMaxHeaderSize(headBytes)
+                .setMaxChunkSize(MAX_PIECE_BYTES)
                 // Shell scripts end header lines with a bare line feed.
                 .setStrictLineParsing(false);
         HttpResponseEncoder encoder = new HttpResponseEncoder() {
             @Override
             protected boolean isContentAlwaysEmpty(HttpResponse response) {
-                return connection.answersHead || super.isContentAlwaysEmpty(response);
+                Pending answered = connection.pending.peek();
+                return (answered != null && answered.headOnly()) || super.isContentAlwaysEmpty(response);
             }
         };
-        IdleStateHandler idle = new IdleStateHandler(0, 0, connection.idleMillis, MILLISECONDS);
-        channel.pipeline().addLast(idle, new HttpRequestDecoder(decoding), encoder, connection);
+        channel.pipeline().addLast(new HttpRequestDecoder(decoding), encoder, connection);
     }
 
-    private HttpConnection(SocketChannel channel, long idleMillis, BiConsumer<HttpConnection, HttpRequest> start) {
+    private HttpConnection(Channel channel, Duration idle, BiFunction<HttpConnection, HttpRequest, Incoming> requests) {
         this.channel = channel;
-        this.idleMillis = idleMillis;
-        this.start = start;
+        this.idle = idle;
+        this.requests = requests;
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        startIdleTimeout();
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject part) {
-        if (closing) {
+        if (closing || !channel.isActive()) {
             return;
         }
-        if (part instanceof HttpRequest) {
-            queue.add(part);
+        if (part instanceof HttpRequest head) {
+            arriving = requests.apply(this, head);
+            pending.add(new Pending(arriving, head.method().equals(HttpMethod.HEAD)));
         }
-        if (part.decoderResult().isFailure()) {
-            queue.add(Mark.BROKEN);
-        } else if (part instanceof HttpContent content) {
-            if (content.content().isReadable()) {
-                queue.add(ByteBuffer.wrap(ByteBufUtil.getBytes(content.content())));
-            }
-            if (part instanceof LastHttpContent) {
-                queue.add(Mark.END);
-            }
+        if (arriving != null) {
+            arriving.add(part);
         }
         throttle();
     }
@@ -118,17 +139,17 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            channelInactive(context);
+            inputClosed = true;
+            pending.forEach(each -> each.request().onInputClosed());
             startNext();
-        } else if (event instanceof IdleStateEvent && !busy) {
-            close();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         inputClosed = true;
-        queue.add(Mark.BROKEN);
+        stopIdleTimeout();
+        abortAll();
     }
 
     @Override
@@ -139,61 +160,66 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         close();
     }
 
-    private void throttle() {
-        channel.config().setAutoRead(queue.size() < MAX_QUEUED);
+    /** Returns the number of unanswered requests, including the one whose turn it is. */
+    public int pending() {
+        return pending.size();
     }
 
-    private void startNext() {
-        if (busy) {
-            return;
-        }
-        if (channel.isActive() && queue.poll() instanceof HttpRequest request) {
-            busy = true;
-            answersHead = request.method().equals(HttpMethod.HEAD);
-            start.accept(this, request);
-        } else if (inputClosed) {
-            close();
-        }
-        throttle();
-    }
-
-    /** Ends the current request, and starts the next one or closes the connection. */
-    void finish(boolean keepAlive) {
-        onLoop(() -> {
-            busy = false;
-            if (!keepAlive) {
-                // Closing with unread input resets the connection, and the client could lose the answer.
-                closing = true;
-                queue.clear();
-                var unused = channel.shutdownOutput();
-                Future<?> deadline = channel.eventLoop().schedule(this::close, idleMillis, MILLISECONDS);
-                channel.closeFuture().addListener(closed -> deadline.cancel(false));
-            }
-            startNext();
-        });
-    }
-
-    /** Sends the parts, and waits until the kernel has them. */
-    void send(HttpObject... parts) throws IOException {
-        for (int i = 0; i < parts.length - 1; i++) {
-            var unused = channel.write(parts[i]);
-        }
-        ChannelFuture sent = channel.writeAndFlush(parts[parts.length - 1]);
-        if (!sent.awaitUninterruptibly(idleMillis) || !sent.isSuccess()) {
-            close();
-            throw new IOException("the client is gone or does not read", sent.cause());
-        }
-    }
-
-    boolean isInputClosed() {
+    /** Returns whether the client sends no more. Any thread. */
+    public boolean isInputClosed() {
         return inputClosed;
     }
 
-    private void close() {
+    /** Tells a client that has asked first to send its body. Any thread. */
+    public void sendContinue() {
+        var unused = write(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
+    }
+
+    /** Sends parts of an answer. The future completes when the kernel has them. Any thread. */
+    public ChannelFuture write(HttpObject... parts) {
+        for (int i = 0; i < parts.length - 1; i++) {
+            var unused = channel.write(parts[i]);
+        }
+        return channel.writeAndFlush(parts[parts.length - 1]);
+    }
+
+    /** Sends a whole answer, and then ends the turn. The idle timeout starts at once, so it also limits the time to read. */
+    public ChannelFuture answer(FullHttpResponse response, boolean keepAlive) {
+        HttpUtil.setKeepAlive(response, keepAlive);
+        startIdleTimeout();
+        return write(response).addListener(written -> finish(keepAlive && written.isSuccess()));
+    }
+
+    /** Ends a turn, and starts the next or ends the connection. That happens in a later task of the event loop. Any thread. */
+    void finish(boolean keepAlive) {
+        onLoop(() -> {
+            busy = false;
+            pending.poll();
+            if (channel.isActive()) {
+                startIdleTimeout();
+            }
+            if (!keepAlive) {
+                abortAll();
+                // Closing with unread input resets the connection, and the client could lose the answer.
+                var unused = channel instanceof DuplexChannel duplex ? duplex.shutdownOutput() : channel.close();
+            }
+            startNext();
+            throttle();
+        });
+    }
+
+    /** Closes the connection at once. Any thread. */
+    public void close() {
         var unused = channel.close();
     }
 
-    private void onLoop(Runnable task) {
+    /** Stops or resumes reading, as the latest request wants. */
+    void throttle() {
+        channel.config().setAutoRead(arriving == null || !arriving.isFull());
+    }
+
+    /** Runs a task on the event loop. Any thread. */
+    void onLoop(Runnable task) {
         try {
             channel.eventLoop().execute(task);
         } catch (RejectedExecutionException e) {
@@ -201,70 +227,38 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    /** The body of the current request. */
-    final class Body extends InputStream {
-        private ByteBuffer piece = ByteBuffer.allocate(0);
-        private boolean awaitsContinue;
-        private boolean ended;
-        private boolean broken;
-
-        Body(HttpRequest request) {
-            awaitsContinue = HttpUtil.is100ContinueExpected(request);
+    private void startNext() {
+        if (busy) {
+            return;
         }
-
-        @Override
-        public int read() throws IOException {
-            return fill() ? piece.get() & 0xff : -1;
+        Pending next = pending.peek();
+        if (next != null && next.request().isReady() && channel.isActive()) {
+            busy = true;
+            stopIdleTimeout();
+            next.request().start();
+        } else if (inputClosed) {
+            close();
         }
+    }
 
-        @Override
-        public int read(byte[] into, int offset, int length) throws IOException {
-            if (length > 0 && !fill()) {
-                return -1;
-            }
-            int count = Math.min(length, piece.remaining());
-            piece.get(into, offset, count);
-            return count;
+    private void abortAll() {
+        closing = true;
+        arriving = null;
+        while (!pending.isEmpty()) {
+            pending.remove().request().abort();
         }
+    }
 
-        /** Drops what has arrived, and returns whether that was the whole body. */
-        boolean discard() {
-            while (!ended && !broken && !queue.isEmpty()) {
-                take(queue.remove());
-            }
-            return ended;
+    private void startIdleTimeout() {
+        if (idleTimeout == null) {
+            idleTimeout = channel.eventLoop().schedule(this::close, idle.toMillis(), MILLISECONDS);
         }
+    }
 
-        private boolean fill() throws IOException {
-            if (awaitsContinue) {
-                awaitsContinue = false;
-                send(new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
-            }
-            while (!piece.hasRemaining() && !ended) {
-                if (broken) {
-                    throw new IOException("the body is incomplete or malformed");
-                }
-                if (queue.isEmpty()) {
-                    onLoop(HttpConnection.this::throttle);
-                }
-                try {
-                    Object part = queue.poll(idleMillis, MILLISECONDS);
-                    take(part == null ? Mark.BROKEN : part);
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new InterruptedIOException();
-                }
-            }
-            return piece.hasRemaining();
-        }
-
-        private void take(Object part) {
-            if (part instanceof ByteBuffer bytes) {
-                piece = bytes;
-            } else {
-                ended = part == Mark.END;
-                broken = !ended;
-            }
+    private void stopIdleTimeout() {
+        if (idleTimeout != null) {
+            idleTimeout.cancel(false);
+            idleTimeout = null;
         }
     }
 }

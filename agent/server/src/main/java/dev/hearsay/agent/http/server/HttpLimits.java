@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param requests the most requests at a time, including streams; a further one gets 503
  * @param streams the most streams at a time; a further one gets 503
  * @param connections the most connections; further ones wait in the kernel's queue
- * @param idle how long a client may neither send nor read before its connection is closed
+ * @param idle how long a client may take to send the next head, or be silent in a body or an answer, before it is closed
  * @param heartbeat how often a quiet stream sends a comment, so that each end notices when the other is gone
  */
 public record HttpLimits(

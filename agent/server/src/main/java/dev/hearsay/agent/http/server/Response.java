@@ -6,7 +6,6 @@ import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
-import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
@@ -22,9 +21,10 @@ import java.time.format.DateTimeFormatter;
 public final class Response extends OutputStream {
     /** A guess: most answers fit, and a slow client still shows progress. */
     private static final int BUFFER_BYTES = 32 << 10;
+    /** A longer write leaves in slices of this size. A guess: few hand-overs to the event loop, each within the idle limit. */
+    private static final int SLICE_BYTES = 256 << 10;
 
-    private final HttpConnection connection;
-    private final HttpConnection.Body requestBody;
+    private final ThreadedRequest request;
     private final HttpVersion version;
     private final HttpResponse head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK);
     private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
@@ -32,11 +32,10 @@ public final class Response extends OutputStream {
     private boolean committed;
     private boolean closed;
 
-    Response(HttpConnection connection, HttpRequest request, HttpConnection.Body requestBody) {
-        this.connection = connection;
-        this.requestBody = requestBody;
-        this.version = request.protocolVersion();
-        this.keepAlive = HttpUtil.isKeepAlive(request);
+    Response(ThreadedRequest request) {
+        this.request = request;
+        this.version = request.head.protocolVersion();
+        this.keepAlive = HttpUtil.isKeepAlive(request.head);
     }
 
     public Response header(String name, Object value) {
@@ -71,7 +70,7 @@ public final class Response extends OutputStream {
 
     /** Throws if the client has closed the connection. A write notices that late: the first one still succeeds. */
     public void checkClient() throws IOException {
-        if (connection.isInputClosed()) {
+        if (request.connection.isInputClosed()) {
             throw new IOException("the client has closed the connection");
         }
     }
@@ -83,13 +82,17 @@ public final class Response extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        for (int done = 0; done < length; ) {
-            if (buffer.size() == BUFFER_BYTES) {
-                flush();
-            }
-            int count = Math.min(length - done, BUFFER_BYTES - buffer.size());
-            buffer.write(bytes, offset + done, count);
-            done += count;
+        if (buffer.size() > 0 && buffer.size() + length > BUFFER_BYTES) {
+            flush();
+        }
+        if (length <= BUFFER_BYTES) {
+            buffer.write(bytes, offset, length);
+            return;
+        }
+        // No copy is needed, because each slice has left before the caller gets its array back.
+        for (int done = 0; done < length; done += SLICE_BYTES) {
+            int count = Math.min(length - done, SLICE_BYTES);
+            transmit(new DefaultHttpContent(Unpooled.wrappedBuffer(bytes, offset + done, count)));
         }
     }
 
@@ -128,7 +131,7 @@ public final class Response extends OutputStream {
 
     private void transmit(HttpContent content) throws IOException {
         if (committed) {
-            connection.send(content);
+            request.send(content);
             return;
         }
         committed = true;
@@ -138,13 +141,13 @@ public final class Response extends OutputStream {
             keepAlive &= version.isKeepAliveDefault();
         }
         // An unread body ends the connection. The client must know, or its next request is lost.
-        keepAlive &= requestBody.discard();
+        keepAlive &= request.discard();
         if (keepAlive != version.isKeepAliveDefault()) {
             header("Connection", keepAlive ? "keep-alive" : "close");
         }
         // HTTP wants two digits for the day. A formatter with a pattern would load the JDK's locale data.
         String now = DateTimeFormatter.RFC_1123_DATE_TIME.format(OffsetDateTime.now(ZoneOffset.UTC));
         header("Date", now.charAt(6) == ' ' ? now.replace(", ", ", 0") : now);
-        connection.send(head, content);
+        request.send(head, content);
     }
 }

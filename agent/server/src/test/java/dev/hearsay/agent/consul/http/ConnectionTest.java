@@ -42,7 +42,7 @@ class ConnectionTest {
 
     @Test
     void pipelinedRequestsAreAnsweredInOrderUpToTheirBound() {
-        assertFalse(send(SLOW.repeat(Connection.MAX_PIPELINED + 2)).isOpen());
+        assertFalse(send(SLOW.repeat(Connections.MAX_PIPELINED + 2)).isOpen());
         EmbeddedChannel client = send(SLOW + CHUNKED + "3\r\nsec\r\n3\r\nond\r\n0\r\n\r\n");
         assertTrue(received(client).isEmpty());
         slow.complete(Reply.text(200, "first"));
@@ -60,7 +60,7 @@ class ConnectionTest {
     void aStalledClientIsClosedAndOneThatWaitsForItsAnswerIsNot() {
         List<EmbeddedChannel> clients = List.of(send(ECHO), send(SLOW));
         for (EmbeddedChannel client : clients) {
-            client.advanceTimeBy(Connection.MAX_IDLE.toSeconds(), TimeUnit.SECONDS);
+            client.advanceTimeBy(Connections.MAX_IDLE.toSeconds(), TimeUnit.SECONDS);
             client.runPendingTasks();
         }
         assertEquals(
