@@ -36,13 +36,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Some false verdicts are allowed, but must be taken back within a grace period. That applies while the network
  * loses, corrupts or delays packets at random, and for a grace period after. It applies when a node reads what waited
  * during a pause or block, which may be news of a real death. And it applies to the former address of a member that was
- * restarted elsewhere.
+ * restarted elsewhere. While more than a third of all packets are lost, there is no such deadline: every transmission
+ * of a refutation may be lost, and push/pull times out.
  *
  * <p>With an {@link Adversary}, the first three invariants do not hold, and there are members that nobody started.
  */
 public final class Invariants {
     private static final long NEVER = Long.MIN_VALUE;
     private static final long ALWAYS = Long.MAX_VALUE;
+    /** A refutation among few members is sent seven times. At this loss, one in 2,000 never arrives. */
+    private static final double HEAVY_LOSS = 1.0 / 3;
 
     private final Engine engine;
     private final boolean hostile;
@@ -55,6 +58,7 @@ public final class Invariants {
     private final EventReplay replay = new EventReplay();
     private int falseVerdicts;
     private long lossyUntil = NEVER;
+    private long heavyLossUntil = NEVER;
 
     /** A false verdict, which must be taken back by the deadline. */
     private record Verdict(long deadline, SimNode observer, SimNode subject, Member verdict) {}
@@ -115,6 +119,14 @@ public final class Invariants {
     /** Notes that the network has stopped losing packets. */
     void lossEnds(long now) {
         lossyUntil = now + grace;
+        if (losesHeavily()) {
+            heavyLossUntil = lossyUntil;
+        }
+    }
+
+    private boolean losesHeavily() {
+        return engine.links().networks().stream()
+                .anyMatch(network -> network.loss() + network.corruption() > HEAVY_LOSS);
     }
 
     /** Ends the node's excuse after a grace period. */
@@ -202,7 +214,9 @@ public final class Invariants {
         SimNode subject = verdict.subject;
         boolean excused = !subject.isUp()
                 || engine.now() <= excusedUntil[subject.index()]
-                || engine.now() <= distrustedUntil[verdict.observer.index()];
+                || engine.now() <= distrustedUntil[verdict.observer.index()]
+                || verdict.deadline <= heavyLossUntil
+                || losesHeavily();
         if (!excused && verdict.observer.isUp() && !lacksHelpers(subject)) {
             Member now = verdict.observer.sees(subject.name());
             if (now != null && now.equals(verdict.verdict)) {
