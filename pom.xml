@@ -84,8 +84,9 @@
     <!-- Compiler flags of test JVMs. Most tests end before the optimizing compiler pays off: modules that compute a lot set their own. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit}</test.jvm.flags>
-    <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. -->
-    <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50</test.jit.simulations>
+    <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. Simulations use every core, so they
+         run at a lower priority than the tests over real sockets beside them. -->
+    <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50 -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=5</test.jit.simulations>
     <!-- Test classes that take over five seconds have this tag. -->
     <excludedGroups>slow</excludedGroups>
     <hearsay.seeds>80</hearsay.seeds>
@@ -167,7 +168,8 @@
       -Xep:VoidUsed:OFF</errorprone.checks>
     <!-- They take most of the compiler's time and change nothing in its result: -Dcompiler.checks=-g builds without them. -->
     <compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hearsay</compiler.checks>
-    <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
+    <!-- The profile "full" checks the tests' sources, too. -->
+    <test.compiler.checks>-g</test.compiler.checks>
   </properties>
 
   <dependencyManagement>
@@ -715,6 +717,7 @@
       <properties>
         <excludedGroups/>
         <hearsay.seeds>200</hearsay.seeds>
+        <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
       </properties>
       <build>
         <plugins>

@@ -78,26 +78,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- The slow tests over real sockets come before the simulator's, which use every core. This orders the build and gives no classes. -->
-      <id>full</id>
-      <dependencies>
-        <dependency>
-          <groupId>dev.hearsay</groupId>
-          <artifactId>hearsay</artifactId>
-          <version>${project.version}</version>
-          <type>pom</type>
-          <scope>test</scope>
-          <exclusions>
-            <exclusion>
-              <groupId>*</groupId>
-              <artifactId>*</artifactId>
-            </exclusion>
-          </exclusions>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>
