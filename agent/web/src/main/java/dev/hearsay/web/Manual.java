@@ -1,5 +1,6 @@
 package dev.hearsay.web;
 
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,9 @@ import org.commonmark.renderer.html.HtmlRenderer;
 
 /** The project's documents, written in Markdown, as pages of the site: {@code docs/lab.md} is {@code docs/lab.html}. */
 final class Manual {
+    /** The page whose headings and links are the manual's navigation. */
+    static final String INDEX = "docs/README.html";
+
     private static final String SOURCE = ".md";
     private static final String PAGE = ".html";
     private static final List<Extension> EXTENSIONS =
@@ -51,9 +55,10 @@ final class Manual {
      * A document as a page.
      *
      * @param path of the page in the site
+     * @param index the Markdown of {@link #INDEX}
      * @param pages of all files of the site: a link to anything else in the repository becomes plain text
      */
-    static String page(String path, String markdown, Collection<String> pages) {
+    static String page(String path, String markdown, String index, Collection<String> pages) {
         Node document = PARSER.parse(markdown);
         document.accept(new Links(path, pages));
         String root = "../".repeat((int) path.chars().filter(c -> c == '/').count());
@@ -71,22 +76,51 @@ final class Manual {
                   <script type="module" src="%1$scommon/theme.js"></script>
                 </head>
                 <body>
-                  <a class="skip" href="#document">To the text</a>
+                  <a class="skip" href="#document">Skip to content</a>
                   <header class="bar">
                     <div>
                       <a class="brand" href="%1$sindex.html">Hearsay</a>
                       <nav aria-label="Pages">
-                        <a href="%1$sindex.html">Explainer</a>
+                        <a href="%1$sindex.html">How it works</a>
                         <a href="%1$slab.html">Lab</a>
-                        <a href="%1$sdocs/README.html">Documents</a>
+                        <a href="%1$sdocs/README.html">Manual</a>
                       </nav>
                     </div>
                   </header>
+                  <div class="manual">
                   <main class="document" id="document" tabindex="-1">
                 %3$s  </main>
+                  <nav class="contents" aria-label="Manual">
+                %4$s  </nav>
+                  </div>
                 </body>
                 </html>
-                """.formatted(root, escaped(title(document, path)), RENDERER.render(document));
+                """.formatted(
+                root, escaped(title(document, path)), RENDERER.render(document), contents(path, root, index, pages));
+    }
+
+    /** Lists the pages that the index links to, under its headings, and marks the one at {@code path}. */
+    private static String contents(String path, String root, String index, Collection<String> pages) {
+        StringBuilder html = new StringBuilder();
+        PARSER.parse(index).accept(new AbstractVisitor() {
+            @Override
+            public void visit(Heading heading) {
+                if (heading.getLevel() == 2) {
+                    html.append("<h2>%s</h2>\n".formatted(escaped(text(heading))));
+                }
+            }
+
+            @Override
+            public void visit(Link link) {
+                String to = link.getDestination();
+                String page = isSource(to) ? resolved(INDEX, pageOf(to)) : "";
+                if (pages.contains(page)) {
+                    String current = page.equals(path) ? " aria-current=\"page\"" : "";
+                    html.append("<a href=\"%s\"%s>%s</a>\n".formatted(root + page, current, escaped(text(link))));
+                }
+            }
+        });
+        return html.toString();
     }
 
     /** What is wider than a phone scrolls by itself, for the keyboard, too; and links are ours, to be followed by anybody. */
@@ -101,22 +135,36 @@ final class Manual {
     private static String title(Node document, String path) {
         for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
             if (node instanceof Heading) {
-                StringBuilder text = new StringBuilder();
-                node.accept(new AbstractVisitor() {
-                    @Override
-                    public void visit(Text part) {
-                        text.append(part.getLiteral());
-                    }
-
-                    @Override
-                    public void visit(Code part) {
-                        text.append(part.getLiteral());
-                    }
-                });
-                return text.toString();
+                return text(node);
             }
         }
         return path;
+    }
+
+    private static String text(Node node) {
+        StringBuilder text = new StringBuilder();
+        node.accept(new AbstractVisitor() {
+            @Override
+            public void visit(Text part) {
+                text.append(part.getLiteral());
+            }
+
+            @Override
+            public void visit(Code part) {
+                text.append(part.getLiteral());
+            }
+        });
+        return text.toString();
+    }
+
+    /** Returns the path in the site of a link on the page {@code from}. */
+    private static String resolved(String from, String to) {
+        return Path.of("/" + from)
+                .resolveSibling(to)
+                .normalize()
+                .toString()
+                .substring(1)
+                .replace('\\', '/');
     }
 
     private static String escaped(String text) {
@@ -141,9 +189,9 @@ final class Manual {
             if (to.isEmpty() || to.contains(":")) {
                 return;
             }
-            if (to.endsWith(SOURCE) && pages.contains(resolved(pageOf(to)))) {
+            if (to.endsWith(SOURCE) && pages.contains(resolved(path, pageOf(to)))) {
                 link.setDestination(pageOf(to) + (parts.length > 1 ? "#" + parts[1] : ""));
-            } else if (!pages.contains(resolved(to))) {
+            } else if (!pages.contains(resolved(path, to))) {
                 while (link.getFirstChild() != null) {
                     link.insertBefore(link.getFirstChild());
                 }
@@ -158,15 +206,6 @@ final class Manual {
             if (node instanceof TableCell cell && cell.isHeader() && cell.getFirstChild() == null) {
                 cell.setHeader(false);
             }
-        }
-
-        private String resolved(String to) {
-            return java.nio.file.Path.of("/" + path)
-                    .resolveSibling(to)
-                    .normalize()
-                    .toString()
-                    .substring(1)
-                    .replace('\\', '/');
         }
     }
 }

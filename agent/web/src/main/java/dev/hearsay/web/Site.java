@@ -61,11 +61,15 @@ public final class Site {
     }
 
     private byte[] content(String path, String resource) {
-        byte[] bytes = bytes(resource);
-        return Manual.isSource(resource)
-                ? Manual.page(path, new String(bytes, StandardCharsets.UTF_8), paths())
-                        .getBytes(StandardCharsets.UTF_8)
-                : bytes;
+        if (!Manual.isSource(resource)) {
+            return bytes(resource);
+        }
+        String index = Objects.requireNonNull(resources().get(Manual.INDEX), "the manual has no index");
+        return Manual.page(path, text(resource), text(index), paths()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String text(String resource) {
+        return new String(bytes(resource), StandardCharsets.UTF_8);
     }
 
     private synchronized SortedMap<String, String> resources() {

@@ -26,6 +26,7 @@ class ManualTest {
                 "docs/lab.html",
                 "# The `lab`\n\n[state](state.md#limits), [readme](../README.md), [page](../index.html), [source](../library/core/pom.xml), "
                         + "[Keep a Changelog](https://keepachangelog.com)\n",
+                "",
                 PAGES);
         assertTrue(page.contains("<a href=\"state.html#limits\">state</a>"), page);
         assertTrue(page.contains("<a href=\"../README.html\">readme</a>"), page);
@@ -37,9 +38,29 @@ class ManualTest {
     }
 
     @Test
+    void a_page_lists_the_groups_of_the_index_and_marks_itself() {
+        String index = """
+                # Manual
+                ## Start
+                [Overview](../README.md), [Benchmarks](../bench/README.md)
+                ## Guides & more
+                | page |
+                |---|
+                | [Lab](lab.md) |
+                """;
+        String page = Manual.page("docs/lab.html", "# Lab\n", index, PAGES);
+        assertTrue(page.contains("""
+                <h2>Start</h2>
+                <a href="../README.html">Overview</a>
+                <h2>Guides &amp; more</h2>
+                <a href="../docs/lab.html" aria-current="page">Lab</a>
+                """), page);
+    }
+
+    @Test
     void markup_in_a_document_is_shown_and_not_run() {
         String page =
-                Manual.page("README.html", "# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))\n", PAGES);
+                Manual.page("README.html", "# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))\n", "", PAGES);
         assertFalse(page.contains("<script>"), page);
         assertFalse(page.contains("javascript:"), page);
     }
@@ -67,7 +88,7 @@ class ManualTest {
 
     @Test
     void what_is_wide_can_be_scrolled_by_the_keyboard() {
-        String page = Manual.page("README.html", "|a|b|\n|-|-|\n|1|2|\n\n    code\n", PAGES);
+        String page = Manual.page("README.html", "|a|b|\n|-|-|\n|1|2|\n\n    code\n", "", PAGES);
         assertEquals(2, page.split("tabindex=\"0\"", -1).length - 1, page);
     }
 
