@@ -171,7 +171,7 @@ export class Player {
     const loaded = this.#loaded;
     const result = this.#changes.then(() => {
       if (loaded !== this.#loaded) {
-        throw new Error("another run has begun: this was not done");
+        throw new Error("cancelled, because another run has begun");
       }
       return change();
     });

@@ -17,7 +17,7 @@ const ofEngine = {
   scenario: (settings, actions) => engine.scenario(JSON.stringify(settings), JSON.stringify(actions)),
   create: (settings) => {
     if (runs.size >= RUNS_MOST) {
-      throw new Error(`${RUNS_MOST} runs are open, which is the most: close one first`);
+      throw new Error(`${RUNS_MOST} runs are open, which is the limit: close one first`);
     }
     const run = engine.create(JSON.stringify(settings));
     lastRun += 1;

@@ -32,7 +32,7 @@ export class Announcer {
     const told = this.#waiting.slice(0, MOST);
     const rest = this.#waiting.length - told.length;
     this.#waiting = [];
-    this.#region.textContent = told.join("; ") + (rest > 0 ? `; and ${rest} changes more` : "");
+    this.#region.textContent = told.join("; ") + (rest > 0 ? `; and ${rest} more changes` : "");
     this.#timer = setTimeout(() => {
       this.#timer = null;
       if (this.#waiting.length > 0) {

@@ -151,7 +151,7 @@ function encode(part) {
 function encodeBytes(bytes) {
   const letters = Array.from(bytes, (byte) => String.fromCharCode(byte));
   if (letters.join("") === "." || letters.join("") === "..") {
-    throw new ApiError(0, "no_path", `a browser cannot ask for something that is called '${letters.join("")}': use the command line`);
+    throw new ApiError(0, "no_path", `a browser cannot request an item named '${letters.join("")}': use the command line`);
   }
   return letters
     .map((letter) => (UNRESERVED.test(letter) ? letter : "%" + letter.charCodeAt(0).toString(16).padStart(2, "0").toUpperCase()))

@@ -12,7 +12,7 @@ export function byName(a, b) {
 }
 
 /** The columns by which members can be sorted. */
-export const COLUMNS = ["status", "name", "address", "rtt", "tags", "incarnation"];
+export const COLUMNS = ["status", "name", "address", "rtt", "tags"];
 
 /**
  * A test for members by what the reader has typed: words, all of which must be found in name, address, or a tag as key=value;
@@ -37,7 +37,6 @@ export function sorted(state, members, column, down, own) {
     // Who has none comes last, whichever way.
     rtt: (member) => [known(roundTrip(state, own, member.name), down)],
     tags: (member) => textKeys(tagsText(member)),
-    incarnation: (member) => [member.incarnation],
   }[column];
   const sign = down ? -1 : 1;
   return members

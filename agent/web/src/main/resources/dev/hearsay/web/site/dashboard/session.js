@@ -251,7 +251,7 @@ export class Session {
     const before = this.#state.connection.phase;
     Object.assign(this.#state.connection, change);
     if (before === "away" && change.phase === "live") {
-      this.#announcer.say("the agent answers again");
+      this.#announcer.say("the agent is answering again");
     }
     this.#frames.mark("connection");
   }

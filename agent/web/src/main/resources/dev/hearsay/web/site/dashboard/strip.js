@@ -49,11 +49,11 @@ function sentence(connection) {
     case "away":
       return connection.since === 0
         ? `No answer from the agent: ${connection.reason}.`
-        : `No answer from the agent since ${clock(connection.since)}; the page shows what was known then.`;
+        : `No answer from the agent since ${clock(connection.since)}; the page shows the last known state.`;
     case "denied":
       return "The agent needs a token.";
     default:
-      return connection.reason === "" ? "Asking the agent …" : `Asking the agent … (${connection.reason})`;
+      return connection.reason === "" ? "Connecting to the agent …" : `Connecting to the agent … (${connection.reason})`;
   }
 }
 

@@ -29,7 +29,7 @@ export class Curves {
     const lines = player.tracks.flatMap((track, i) => members ? opinions(track, i, two, horizon) : informed(track, i, two, horizon));
     const most = members ? Math.max(4, ...lines.map((line) => line.most)) : 1;
     this.#main.draw({
-      title: members ? "Members suspected, and held failed, summed over observers" : "Share of nodes that have heard, %",
+      title: members ? "Suspected and failed members, summed over observers" : "Nodes that have heard the rumor, %",
       lines, horizon, most: members ? most : 100, now: player.now,
     });
     const sent = player.tracks.map((track, i) => packets(track, i, two, horizon));
@@ -60,7 +60,7 @@ function opinions(track, i, two, horizon) {
   return [
     { name: `${of}suspected`, colour: two ? COLOURS[i] : "suspect", dashed: true, most: curves.suspicions.highest(horizon),
       points: sampled(curves.suspicions, seen, horizon) },
-    { name: `${of}held failed`, colour: two ? COLOURS[i] : "failed", most: curves.convictions.highest(horizon),
+    { name: `${of}failed`, colour: two ? COLOURS[i] : "failed", most: curves.convictions.highest(horizon),
       points: sampled(curves.convictions, seen, horizon) },
   ];
 }

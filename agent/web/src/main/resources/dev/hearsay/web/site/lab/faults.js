@@ -79,7 +79,7 @@ export class Faults {
     const count = Math.round((share / 100) * this.#smallest());
     const chosen = sample(able, Math.min(count, able.length));
     if (chosen.length === 0) {
-      this.#session.say("warn", [`${share} % of ${nodes(this.#smallest())} is nobody: nothing happens.`]);
+      this.#session.say("warn", [`${share} % of ${nodes(this.#smallest())} is less than one node, so nothing happens.`]);
       return;
     }
     this.#session.act({ do: what, nodes: chosen });
@@ -103,7 +103,7 @@ export class Faults {
     const n = this.#smallest();
     const count = Math.min(n - 1, Math.round((share / 100) * n));
     if (count === 0) {
-      this.#session.say("warn", [`${share} % of ${nodes(n)} is nobody: nothing is cut off.`]);
+      this.#session.say("warn", [`${share} % of ${nodes(n)} is less than one node, so nothing is cut off.`]);
       return;
     }
     this.#session.act({ do: "partition", nodes: Array.from({ length: count }, (_, i) => n - count + i) });
@@ -148,7 +148,7 @@ export class Faults {
     byId("actions").replaceChildren(...(actions.length === 0 ? [el("li", { class: "quiet" }, "none")] : actions.map((action) => el("li", {},
       el("span", {}, `${time(action.at)}: ${inWords(action)} `),
       el("button", { type: "button", class: "plain", "aria-label": `Without: ${time(action.at)}, ${inWords(action)}`,
-        title: "Make the run again without this", onclick: () => this.#session.remove(action) }, "×")))));
+        title: "Replay the run without this action", onclick: () => this.#session.remove(action) }, "×")))));
   }
 }
 

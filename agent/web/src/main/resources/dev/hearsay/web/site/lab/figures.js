@@ -49,7 +49,7 @@ export class Figures {
       ["Packets", number(packets), "packets"], ["of these, lost", number(lost), "lost"],
       ["Trace hash", sample ? el("code", {}, sample.hash) : "…", "hash"],
       ["… of the run up to", sample ? time(sample.at) : "…", "computed"],
-      ["Bytes up to there", sample ? bytes(sample.totals.bytes) : "…", "bytes"], ["Seed", String(settings.seed), "seed"],
+      ["Bytes up to then", sample ? bytes(sample.totals.bytes) : "…", "bytes"], ["Seed", String(settings.seed), "seed"],
     ];
     if (members) {
       return [["Members up", `${number(playback.up)} of ${number(settings.n)}`, "up"], ["Protocol periods", number(rounds), "rounds"],
@@ -65,7 +65,7 @@ export class Figures {
   #inWords() {
     const { player, settings, members } = this.#session;
     if (player.forking) {
-      return `The run is made again from its seed: ${time(player.forking.done)} of ${time(player.forking.of)}.`;
+      return `Replaying the run from its seed: ${time(player.forking.done)} of ${time(player.forking.of)}.`;
     }
     const texts = player.tracks.map((track, i) => {
       const { playback } = track;
@@ -76,7 +76,7 @@ export class Figures {
       return `${of}informed ${number(playback.informed)} of ${number(settings[i].n)}`;
     });
     const after = `${texts.join("; ")} after ${time(player.now)}`;
-    const over = player.settled && !members ? ", and that is the end: nobody spreads it any more" : "";
+    const over = player.settled && !members ? ", and no node spreads it any more" : "";
     const slow = player.playing && player.lag > 0.7 ? "; the engine cannot go faster" : "";
     return `${after}${over}${slow}${player.goal === null ? "" : "; running on to the moment you chose"}.`;
   }
@@ -89,7 +89,7 @@ function membersInWords(playback) {
     suspected += playback.suspecting[member] > 0 ? 1 : 0;
     failed += playback.failing[member] > 0 ? 1 : 0;
   }
-  return `${nodes(playback.up)} up of ${number(playback.n)}, ${number(suspected)} suspected and ${number(failed)} held failed by somebody`;
+  return `${nodes(playback.up)} up of ${number(playback.n)}, ${number(suspected)} suspected and ${number(failed)} declared failed by some node`;
 }
 
 /** When so many had heard it, as far as was shown. */

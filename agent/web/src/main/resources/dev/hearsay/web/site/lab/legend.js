@@ -7,17 +7,17 @@ import { onThemeChange } from "../common/theme.js";
 const SIZE = 18;
 const NONE = { suspect: 0, failed: 0 };
 const RUMOR_NODES = [
-  ["blank", NONE, "has not heard it"], ["tells", NONE, "tells it"], ["quiet", NONE, "has it, no longer spreads it"],
+  ["blank", NONE, "has not heard it"], ["tells", NONE, "spreads it"], ["quiet", NONE, "has it, no longer spreads it"],
   ["paused", NONE, "paused"], ["down", NONE, "crashed"],
 ];
 const CLUSTER_NODES = [
-  ["member", NONE, "alive to all"], ["member", { suspect: 0.4, failed: 0 }, "runs, suspected by some"],
-  ["member", { suspect: 0, failed: 0.6 }, "runs, held failed by some"], ["paused", NONE, "paused"], ["down", NONE, "crashed"],
-  ["down", { suspect: 0.3, failed: 0.4 }, "ring: share that suspects it, that holds it failed"],
+  ["member", NONE, "alive to all"], ["member", { suspect: 0.4, failed: 0 }, "running, suspected by some"],
+  ["member", { suspect: 0, failed: 0.6 }, "running, declared failed by some"], ["paused", NONE, "paused"], ["down", NONE, "crashed"],
+  ["down", { suspect: 0.3, failed: 0.4 }, "ring: share of nodes that suspect it or consider it failed"],
 ];
 const WORDS = {
   payload: "rumor", digest: "announcement, digest or request", ping: "ping", ack: "ack", indirect: "indirect ping",
-  news: "news of members", stream: "stream, exchange", server: "from the server",
+  news: "membership news", stream: "stream, exchange", server: "from the server",
 };
 const OF_CLUSTER = ["ping", "ack", "indirect", "news"];
 const OF_GOSSIP = ["payload", "digest"];

@@ -26,7 +26,7 @@ export class NodePanel {
     this.#buttons = DEEDS.map(([what, label]) => el("button", { type: "button", id: `node-${what}`, disabled: true,
       onclick: () => this.act(what) }, label));
     this.#seen = el("button", { type: "button", id: "node-view", "aria-pressed": "false", disabled: true, onclick: () => this.#toggleView() },
-      "Show the cluster as it sees it");
+      "Show this node's view of the cluster");
     const field = el("input", { id: "node-number", type: "text", inputMode: "numeric", autocomplete: "off", "aria-describedby": "node-problem",
       onchange: () => this.#choose(field.value) });
     byId("node").replaceChildren(
@@ -47,7 +47,7 @@ export class NodePanel {
   act(what) {
     const { selected, player } = this.#session;
     if (selected < 0) {
-      this.#session.say("warn", ["No node is chosen: click one on the stage, or write its number."]);
+      this.#session.say("warn", ["No node is selected. Click one on the stage, or enter its number."]);
       return;
     }
     const process = player.tracks[0].playback.process[selected];
@@ -71,7 +71,7 @@ export class NodePanel {
     this.#seen.disabled = !known || !members;
     this.#seen.hidden = !members;
     this.#seen.setAttribute("aria-pressed", String(this.#session.asSeen));
-    const texts = known ? player.tracks.map((one, i) => this.#inWords(one.playback, selected, i)) : ["None is chosen."];
+    const texts = known ? player.tracks.map((one, i) => this.#inWords(one.playback, selected, i)) : ["No node is selected."];
     if (this.#words.textContent !== texts.join("")) {
       this.#words.replaceChildren(...texts.map((text) => el("p", {}, text)));
     }
@@ -119,8 +119,8 @@ function beliefs(playback, node, runs) {
       (by === BELIEF.suspect ? lists.suspectedBy : by === BELIEF.failed ? lists.failedBy : []).push(other);
     }
   }
-  const own = runs ? `It suspects ${named(lists.suspects)} and holds ${named(lists.fails)} failed. ` : "";
-  return `${own}It is suspected by ${named(lists.suspectedBy)} and held failed by ${named(lists.failedBy)}.`;
+  const own = runs ? `It suspects ${named(lists.suspects)} and considers ${named(lists.fails)} failed. ` : "";
+  return `${own}It is suspected by ${named(lists.suspectedBy)} and declared failed by ${named(lists.failedBy)}.`;
 }
 
 function named(list) {

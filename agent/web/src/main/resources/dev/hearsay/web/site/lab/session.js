@@ -55,7 +55,7 @@ export class Session extends EventTarget {
   async #take({ settings, actions, problems }, options) {
     await this.load(settings, actions, options);
     if (problems.length > 0) {
-      this.say("warn", problems, "In this link, some things could not be read, and are left at their defaults or left out:");
+      this.say("warn", problems, "Parts of this link could not be read, and were ignored:");
     }
   }
 
@@ -103,7 +103,7 @@ export class Session extends EventTarget {
   async remove(action) {
     try {
       await this.#busy(this.player.remove(action));
-      this.say("good", [`Without that, the run was made again from its seed up to ${time(this.player.now)}.`]);
+      this.say("good", [`The run was replayed without that action up to ${time(this.player.now)}.`]);
     } catch (e) {
       this.say("bad", [e.message]);
     }
@@ -144,5 +144,5 @@ export function isCluster(settings) {
 
 function forkText(at, later) {
   const kept = later === 0 ? "" : later === 1 ? " The later action is kept." : ` The ${later} later actions are kept.`;
-  return `A fork: the run was made again from its seed up to ${time(at)} and goes on with what you did there.${kept}`;
+  return `The run was replayed from its seed up to ${time(at)} and continues with your action.${kept}`;
 }

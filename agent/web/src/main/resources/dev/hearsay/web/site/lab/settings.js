@@ -79,7 +79,7 @@ export class SettingsForm {
         const settings = this.#session.settings.map((one) => ({ ...one, seed: 1 + (seed % 999_999) }));
         this.#load(settings);
       },
-    }, "Another");
+    }, "New seed");
   }
 
   /** Takes one value over, if it keeps the rule; otherwise says the rule and leaves everything as it was. */

@@ -21,14 +21,14 @@ export function shareWith(session) {
       return;
     }
     const copied = await copy(location.href);
-    session.say(copied ? "good" : "warn", [copied ? "The link is copied: settings, seed and actions are in it."
-      : "The browser does not let the page copy. The link is in the address bar: settings, seed and actions are in it."]);
+    session.say(copied ? "good" : "warn", [copied ? "Link copied. It contains the settings, seed and actions."
+      : "The browser blocks copying. Copy the link from the address bar; it contains the settings, seed and actions."]);
   });
   byId("open-scenario").addEventListener("click", () => openScenario(session));
   byId("scenario-of").addEventListener("change", () => showScenario(session));
   byId("scenario-copy").addEventListener("click", async () => {
     const copied = await copy(byId("scenario-text").value);
-    byId("scenario-said").textContent = copied ? "Copied." : "The browser does not let the page copy: select the text.";
+    byId("scenario-said").textContent = copied ? "Copied." : "The browser blocks copying. Select the text and copy it yourself.";
   });
 }
 

@@ -6,7 +6,7 @@ const ROWS = 50;
 /** Wall-clock time between two changes, ms. */
 const EACH = 1000;
 const PROCESSES = ["up", "paused", "crashed", "left"];
-const RUMORS = ["no", "tells it", "has it, quiet"];
+const RUMORS = ["no", "spreads it", "has it, quiet"];
 
 export class NodeTable {
   #session;
@@ -46,7 +46,7 @@ export class NodeTable {
     const end = Math.min(playback.n, begin + ROWS);
     const which = this.#session.settings.length === 2 ? ", of A" : "";
     this.#said.textContent = ` ${number(begin)} to ${number(end - 1)} of ${number(playback.n)}${which} `;
-    const heads = members ? ["Node", "Process", "Suspected by", "Held failed by"] : ["Node", "Process", "Rumor", "Heard from"];
+    const heads = members ? ["Node", "Process", "Suspected by", "Declared failed by"] : ["Node", "Process", "Rumor", "Heard from"];
     this.#body.replaceChildren(
       el("thead", {}, el("tr", {}, ...heads.map((head) => el("th", { scope: "col" }, head)))),
       el("tbody", {}, ...Array.from({ length: end - begin }, (_, i) => this.#row(playback, begin + i, members))));

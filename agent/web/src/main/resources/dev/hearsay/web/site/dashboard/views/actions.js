@@ -19,7 +19,7 @@ export function actionsCard(app, name) {
     "div",
     {},
     forceNote,
-    el("div", { class: "row" }, force, el("label", { class: "check" }, prune, "forget it at once (prune)")),
+    el("div", { class: "row" }, force, el("label", { class: "check" }, prune, "remove it from the list at once (prune)")),
   );
   const tags = tagsForm(app, result);
   const leave = el("button", { type: "button", class: "danger", id: "leave" }, "Leave …");
@@ -28,7 +28,7 @@ export function actionsCard(app, name) {
     {},
     tags.element,
     el("h3", { class: "apart" }, "Leave"),
-    el("p", { class: "quiet" }, "Says goodbye to the cluster, and ends the agent that serves this page."),
+    el("p", { class: "quiet" }, "Leaves the cluster and stops the agent that serves this page."),
     leave,
   );
   force.addEventListener("click", () => forceLeave(app, name(), prune.checked, result));
@@ -48,8 +48,8 @@ export function actionsCard(app, name) {
       ownPart.hidden = !own;
       force.disabled = member?.status !== "failed";
       forceNote.textContent = force.disabled
-        ? "Only a member that has failed can be made to leave."
-        : "It has failed. If it will not come back, have all members regard it as left.";
+        ? "Only a failed member can be forced to leave."
+        : "This member has failed. If it will not come back, mark it as left.";
       if (own) {
         tags.fill(member.tags);
       }
@@ -64,31 +64,31 @@ export function actionsCard(app, name) {
 
 async function forceLeave(app, name, prune, result) {
   const sure = await confirm(
-    `Have '${cut(visible(name), 60)}' regarded as left?`,
+    `Mark '${cut(visible(name), 60)}' as left?`,
     [
-      "All members are told that it has left for good: they stop trying to reach it.",
-      prune ? "They forget it at once, its tags and its history, too." : "They remember it as left for a day or so, then forget it.",
-      "If it still runs, it hears of it and refutes: nothing is shut down there.",
+      "All members will treat it as gone for good, and stop trying to reach it.",
+      prune ? "They will forget it at once, along with its tags and history." : "They will list it as left for about a day.",
+      "This stops no process. If the member is still running, it will refute the news.",
     ],
     "Force leave",
   );
   if (sure) {
-    await tell(result, () => app.api.send("POST", path("v1", "members", name, "force-leave"), { prune }), "Told to all members.");
+    await tell(result, () => app.api.send("POST", path("v1", "members", name, "force-leave"), { prune }), "Sent to all members.");
   }
 }
 
 async function leaveCluster(app, result) {
   const own = ownName(app.state);
   const sure = await confirm(
-    `Have this agent, '${cut(visible(own), 60)}', leave?`,
+    `Make this agent, '${cut(visible(own), 60)}', leave?`,
     [
-      "It says goodbye to the cluster, so nobody takes it for failed, and its process ends.",
-      "This page then gets no answers any more: starting the agent again is done at its machine.",
+      "It will leave the cluster gracefully, and its process will exit.",
+      "This page will lose its connection. You can restart the agent only on its machine.",
     ],
-    "Leave and end",
+    "Leave and stop",
   );
   if (sure) {
-    await tell(result, () => app.api.send("POST", "/v1/leave"), "It has left; its process ends.");
+    await tell(result, () => app.api.send("POST", "/v1/leave"), "The agent has left and is stopping.");
   }
 }
 
@@ -107,7 +107,7 @@ function tagRow(key, value, changed) {
   const field = (name, text, label, placeholder) =>
     el("input", { class: name, value: text, "aria-label": label, autocomplete: "off", spellcheck: false, placeholder });
   const away = el("button", { type: "button", class: "plain danger", "aria-label": "Remove this tag" }, "✕");
-  const fields = [field("tag-key", key, "Tag", "tag"), field("tag-value", value, "Value of the tag", "value")];
+  const fields = [field("tag-key", key, "Tag", "tag"), field("tag-value", value, "Tag value", "value")];
   const line = el("div", { class: "row tag-row" }, fields, away);
   away.addEventListener("click", () => {
     line.remove();
@@ -147,11 +147,11 @@ function tagsForm(app, result) {
       .filter(([key, value]) => key !== "" || value !== "");
     const save = () => {
       if (pairs.some(([key]) => key.trim() === "")) {
-        throw new Error("tags: a value needs the name of its tag");
+        throw new Error("tags: a value needs a tag name");
       }
       return app.api.send("PUT", "/v1/agent/tags", { tags: Object.fromEntries(pairs) });
     };
-    await tell(result, save, "Saved; all members hear of it.");
+    await tell(result, save, "Saved, and sent to all members.");
     touched = result.classList.contains("problem");
   });
   return {

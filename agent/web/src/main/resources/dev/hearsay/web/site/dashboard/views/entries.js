@@ -33,7 +33,7 @@ export class EntriesCard {
     this.prefix = el("input", {
       type: "search",
       id: "entries-prefix",
-      placeholder: "start of a key",
+      placeholder: "key prefix",
       autocomplete: "off",
       spellcheck: false,
     });
@@ -129,7 +129,7 @@ export class EntriesCard {
     setText(this.note, "");
     setText(this.problem, "");
     this.empty.hidden = false;
-    setText(this.empty, "Choose a collection, or open one by its name: it is there as soon as something is in it.");
+    setText(this.empty, "Choose a collection, or open one by name. The first write creates it.");
   }
 
   #shape() {
@@ -207,7 +207,7 @@ export class EntriesCard {
     const whole = el(
       "button",
       { type: "button", class: "plain", "data-action": "whole", hidden: true, onclick: () => this.#whole(row) },
-      "Whole",
+      "Show all",
     );
     row.whole = whole;
     row.element = el(
@@ -257,7 +257,7 @@ export class EntriesCard {
     const what = type === "register" ? "all values of the register" : visible(cut(payloadText(entry.key, entry.keyBase64), 80));
     const sure = await confirm(
       `Delete ${what}?`,
-      [`It goes from the ${type} '${visible(cut(name, 80))}' for all members. It can be written again, but not brought back.`],
+      [`This deletes it from the ${type} '${visible(cut(name, 80))}' on all members, and cannot be undone.`],
       "Delete",
     );
     if (!sure) {

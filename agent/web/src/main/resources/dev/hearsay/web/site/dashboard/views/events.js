@@ -26,7 +26,7 @@ export function eventsView(app) {
       view.endShared = null;
     }
   };
-  const stream = card("stream-title", "As they happen", buttons(app, view), tools(app, view, hearShared), note, list);
+  const stream = card("stream-title", "Live events", buttons(app, view), tools(app, view, hearShared), note, list);
   return {
     element: page("events", "Events", null, el("div", { class: "two wide-left" }, stream, publishCard(app))),
     title: () => "Events",
@@ -108,7 +108,7 @@ function draw(list, note, state, view) {
           "p",
           {},
           view.text === ""
-            ? "Nothing of these kinds has happened since this page was opened. Publish an event to see one."
+            ? "No such events since this page was opened. Publish an event to see one."
             : "Nothing matches.",
         ),
       ),
@@ -116,7 +116,7 @@ function draw(list, note, state, view) {
   } else {
     merge(list, matching);
   }
-  const kept = `Listed: ${count(matching.length)}, of ${counted(state.events.length, "event")} kept. At most ${LINES} are listed and ${count(BOUNDS.events)} kept: the oldest go.`;
+  const kept = `Listed: ${count(matching.length)}, of ${counted(state.events.length, "event")} kept. At most ${LINES} are listed and ${count(BOUNDS.events)} kept; older ones are dropped.`;
   setText(note, view.pausedAt === null ? kept : `Paused; ${counted(newer, "newer event waits", "newer events wait")}.`);
 }
 
@@ -153,7 +153,7 @@ function publishCard(app) {
     name,
     el("label", { for: "event-payload" }, "Payload (text)"),
     payload,
-    el("label", { class: "check" }, coalesce, "coalesce: of several in quick succession, only the last matters"),
+    el("label", { class: "check" }, coalesce, "coalesce: handlers see only the last event of a burst"),
     el("div", { class: "row" }, submit, result),
   );
   form.addEventListener("submit", async (event) => {
@@ -163,12 +163,12 @@ function publishCard(app) {
       filledIn("name", name);
       const taken = await app.api.send("POST", "/v1/events", { name: name.value, payload: payload.value, coalesce: coalesce.checked });
       formProblem(form, result, null);
-      result.textContent = `Taken, with ${counted(taken.payload_bytes, "byte")}; it spreads now.`;
+      result.textContent = `Published, with ${counted(taken.payload_bytes, "byte")}.`;
     } catch (e) {
       formProblem(form, result, e, { name, payload, payload_base64: payload });
     }
     submit.disabled = false;
   });
-  const explained = el("p", { class: "quiet" }, "All members get it, and run their handlers for it.");
+  const explained = el("p", { class: "quiet" }, "All members receive it and run their handlers.");
   return card("publish-title", "Publish an event", null, explained, form);
 }

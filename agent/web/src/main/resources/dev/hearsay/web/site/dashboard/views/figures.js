@@ -23,7 +23,7 @@ const LINES = [
   {
     id: "plot-health",
     title: "Local health",
-    help: "Lifeguard's score: 0 is well, 7 is worst",
+    help: "Lifeguard's score: 0 is healthy, 7 is worst",
     series: [{ label: "score", value: (s) => s.local.health_score, step: true }],
     format: whole,
     least: 7,
@@ -57,15 +57,15 @@ const LINES = [
   },
   {
     id: "plot-changes",
-    title: "Changes of members each second",
-    help: "What this agent heard of members",
+    title: "Membership changes per second",
+    help: "Member events that this agent received",
     series: ["joined", "suspected", "refuted", "failed"].map((kind) => ({ label: kind, value: (s) => (s.heard[kind] ?? 0) / s.seconds })),
     format: whole,
     least: 4,
   },
   {
     id: "plot-probes",
-    title: "Probes each second",
+    title: "Probes per second",
     help: "Failed probes got no ack; dropped packets were unreadable or refused",
     series: [
       { label: "sent", value: perSecond("probes") },
@@ -78,7 +78,7 @@ const LINES = [
   {
     id: "plot-lag",
     title: "Lag",
-    help: "Longest time that the node's loop was late, within a minute",
+    help: "Longest delay of the event loop in the last minute",
     series: [{ label: "worst in a minute", value: (s) => s.local.lag_worst_minute_seconds, step: true }],
     format: duration,
     least: 0.01,
@@ -238,9 +238,9 @@ function agentFacts({ agent, health }) {
     ["Hearsay", visible(agent.version)],
     ["Java", visible(agent.java)],
     ["Uptime", duration(agent.uptime_seconds)],
-    ["Takes part", health.ready ? "yes" : "no: it has not asked all its seeds yet, or is about to leave"],
+    ["Ready", health.ready ? "yes" : "no: still joining, or shutting down"],
     ["Bound to", visible(config.bind ?? "")],
-    ["Advertises", visible(config.advertise === "" ? "what it is bound to" : (config.advertise ?? ""))],
+    ["Advertises", visible(config.advertise === "" ? "the bound address" : (config.advertise ?? ""))],
     ["RPC", visible(config.rpc_addr ?? "")],
     ["Profile", visible(config.profile ?? "")],
     ["Encrypted", config.encrypted ? "yes" : "no"],
@@ -257,7 +257,7 @@ function pageFacts({ delays, events, eventsTotal }) {
   };
   return [
     ["From the event's arrival to the screen", told((each) => each.fromArrival)],
-    ["From the agent's clock to the screen", `${told((each) => each.fromAgent)}; right only as far as both clocks agree`],
+    ["From the agent's clock to the screen", `${told((each) => each.fromAgent)}; accurate only if both clocks agree`],
     ["Measured", `${counted(delays.length, "batch", "batches")} of events, at most ${count(BOUNDS.delays)}`],
     ["Events kept", `${count(events.length)} of ${count(eventsTotal)} heard, at most ${count(BOUNDS.events)}`],
   ];

@@ -25,7 +25,7 @@ export function formProblem(form, result, problem, fields = {}) {
     result.textContent = "";
     return;
   }
-  const again = problem.retryAfter > 0 ? ` Come back in ${problem.retryAfter} s.` : "";
+  const again = problem.retryAfter > 0 ? ` Retry in ${problem.retryAfter} s.` : "";
   result.textContent = visible(problem.message) + (problem.message.endsWith(".") ? "" : ".") + again;
   // "nodes.0" is a part of the field "nodes".
   const field = problem.field === null || problem.field === undefined ? "" : problem.field.split(/[./[]/)[0];

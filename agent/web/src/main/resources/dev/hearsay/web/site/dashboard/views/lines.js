@@ -22,9 +22,9 @@ const KINDS = {
 
 const GAPS = {
   slow: "this page did not read fast enough",
-  resumed: "the connection was away for too long",
+  resumed: "the connection was down for too long",
   busy: "the agent itself could not keep up",
-  away: "the connection was away",
+  away: "the connection was down",
   unknown: "the agent has restarted, and does not know what happened before",
 };
 

@@ -47,7 +47,7 @@ export class MemberMap {
         id: "picture",
         tabIndex: 0,
         role: "application",
-        "aria-label": "Picture of the members: arrows go from one to the next, Enter opens its page",
+        "aria-label": "Map of the members: arrow keys select a member, Enter opens its page",
         "aria-describedby": "picture-summary",
       },
       this.canvas,
@@ -70,7 +70,7 @@ export class MemberMap {
       el(
         "div",
         { class: "row" },
-        el("h2", { id: "picture-title" }, "Picture"),
+        el("h2", { id: "picture-title" }, "Map"),
         el(
           "span",
           { class: "row end" },
@@ -206,15 +206,15 @@ export class MemberMap {
         this.note,
         places.size === 0
           ? "No coordinates are known yet: members measure round trips while they probe each other."
-          : `Far apart is a long round trip; across the whole picture about ${duration(width)}.${missing > 0 ? ` Not shown: ${counted(missing, "member")} without coordinates.` : ""}`,
+          : `Distance shows the round trip. The whole map spans about ${duration(width)}.${missing > 0 ? ` Not shown: ${counted(missing, "member")} without coordinates.` : ""}`,
       );
     } else {
       this.picture.place(inGroups(groups, globalThis.d3.packSiblings), now);
-      setText(this.note, tag === "" ? "In the order of their names." : "Each circle is one value of the tag.");
+      setText(this.note, tag === "" ? "Ordered by name." : "Each circle is one value of the tag.");
     }
     if (state.members.size === 1) {
       this.note.replaceChildren(
-        el("span", { id: "alone" }, "This agent is alone. To have it join others: ", el("code", {}, "./hearsay join ADDRESS")),
+        el("span", { id: "alone" }, "This agent is alone. To join a cluster: ", el("code", {}, "./hearsay join ADDRESS")),
       );
     }
   }
@@ -239,7 +239,7 @@ export class MemberMap {
     const state = this.#app.state;
     const member = this.marked === null ? undefined : state.members.get(this.marked);
     if (member === undefined) {
-      setText(this.detail, state.members.size > 0 ? "Point at a member to see who it is; open it to see everything." : "");
+      setText(this.detail, state.members.size > 0 ? "Hover over a member to see its name; click for details." : "");
     } else {
       const rtt = roundTrip(state, ownName(state), member.name);
       const words = [
@@ -273,7 +273,7 @@ export class MemberMap {
 function legend() {
   return el(
     "ul",
-    { class: "legend", "aria-label": "What the shapes mean" },
+    { class: "legend", "aria-label": "Legend" },
     ["alive", "suspect", "failed", "leaving", "left"].map((status) => el("li", {}, statusIcon(status), ` ${status}`)),
     el("li", {}, el("span", { class: "arc", "aria-hidden": "true" }), " accuses"),
   );

@@ -187,8 +187,8 @@ function drawSelf(app, parts, member, view) {
       `${v.protocol} (understands ${v.protocol_min} to ${v.protocol_max}); Serf's ${v.delegate} (${v.delegate_min} to ${v.delegate_max})`,
     ],
     [
-      "Beyond Serf",
-      member.capabilities.length === 0 ? "nothing: not an agent of Hearsay" : member.capabilities.map((each) => visible(each)).join(", "),
+      "Capabilities",
+      member.capabilities.length === 0 ? "none: not a Hearsay member" : member.capabilities.map((each) => visible(each)).join(", "),
     ],
   ];
   parts.self.replaceChildren(...rows.flatMap(([term, text]) => [el("dt", {}, term), el("dd", {}, text)]));
@@ -255,7 +255,7 @@ function drawHistory(parts, state, view) {
   const lines = [...remembered, ...heard].slice(-HISTORY).reverse();
   parts.history.replaceChildren(
     ...lines.map((event) => eventLine(event, Date.now())),
-    ...(forgotten > 0 ? [el("li", { class: "empty" }, `${counted(forgotten, "event")} before are forgotten.`)] : []),
+    ...(forgotten > 0 ? [el("li", { class: "empty" }, `${counted(forgotten, "earlier event")} not kept.`)] : []),
     ...(lines.length === 0 ? [el("li", { class: "empty" }, problem || "Nothing has happened to it since this agent started.")] : []),
   );
 }
@@ -268,7 +268,7 @@ async function showFacts(app, parts, name) {
     const facts = answer.facts.filter((fact) => !SERVICE_FACTS.test(fact.key ?? ""));
     shownNow = [
       facts.length === 0
-        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "Those that hold its services are not listed here." : "It has no facts.")
+        ? el("p", { class: "empty" }, answer.facts.length > 0 ? "The facts that describe its services are not listed." : "It has no facts.")
         : el(
             "dl",
             { class: "facts" },

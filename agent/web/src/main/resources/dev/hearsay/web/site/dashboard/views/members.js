@@ -38,7 +38,7 @@ export function membersView(app) {
       "div",
       { class: "two" },
       el("div", { class: "column" }, map.element, card("latest-title", "Latest changes", all, latest)),
-      card("table-title", "Table", search, table.element),
+      card("table-title", "List", search, table.element),
     ),
   );
   const draw = (topics) => {
@@ -90,9 +90,9 @@ function passes(filter, member) {
 
 function emptyHint(app, filter) {
   if (filtered(filter)) {
-    return el("p", {}, "No member matches. A word is looked for in names, addresses and tags; zone=a in the tag zone alone.");
+    return el("p", {}, "No member matches. Words are matched against names, addresses and tags; zone=a matches only the tag zone.");
   }
-  return el("p", {}, app.session.live ? "This agent knows nobody." : "Nothing is known yet.");
+  return el("p", {}, app.session.live ? "This agent knows no members." : "Nothing is known yet.");
 }
 
 function showLatest(list, state) {

@@ -35,7 +35,7 @@ export function placementForm() {
     const parts = Object.entries(fields).flatMap(([name, control]) => lines(control).flatMap((line) => [name, line]));
     location.hash = hashOf("partitions", ...parts);
   });
-  const advice = el("p", { class: "quiet small" }, "Enter those of your application. They change only this page.");
+  const advice = el("p", { class: "quiet small" }, "Enter your application's settings. They affect only this page.");
   return {
     element: card("partitions-settings-title", "Settings", advice, form, result),
     show: (settings) => {

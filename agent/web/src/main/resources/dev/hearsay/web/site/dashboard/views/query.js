@@ -89,7 +89,7 @@ function queryForm() {
     payload: el("textarea", { id: "query-payload", rows: 2, spellcheck: false }),
     nodes: input("query-nodes", { placeholder: "all, or names separated by commas" }),
     tags: input("query-tags", { placeholder: "all; or zone=a role=^web" }),
-    timeout: input("query-timeout", { placeholder: "by the size of the cluster; or 5s", class: "short" }),
+    timeout: input("query-timeout", { placeholder: "automatic, or such as 5s", class: "short" }),
   };
   const ack = el("input", { type: "checkbox", id: "query-ack", checked: true });
   const result = el("p", { id: "query-problem", role: "status" });
@@ -105,7 +105,7 @@ function queryForm() {
     fields.payload,
     label("nodes", "Members"),
     fields.nodes,
-    label("tags", "Tags, with expressions (RE2) found in their values"),
+    label("tags", "Tags, as KEY=REGEXP (RE2)"),
     fields.tags,
     label("timeout", "Timeout"),
     fields.timeout,
@@ -169,7 +169,7 @@ function resultsCard() {
       el(
         "tr",
         {},
-        ["After", "Member", "Says"].map((title) => el("th", { scope: "col" }, title)),
+        ["After", "Member", "Answer"].map((title) => el("th", { scope: "col" }, title)),
       ),
     ),
     rows,
@@ -207,7 +207,7 @@ function resultsCard() {
 
 function answerRow({ kind, data, after }) {
   const says =
-    kind === "ack" ? el("span", { class: "quiet" }, "has heard it (ack)") : shown(payloadText(data.payload, data.payload_base64), 300);
+    kind === "ack" ? el("span", { class: "quiet" }, "acknowledged (ack)") : shown(payloadText(data.payload, data.payload_base64), 300);
   return el(
     "tr",
     { "data-kind": kind, "data-name": data.from },
@@ -219,7 +219,7 @@ function answerRow({ kind, data, after }) {
 
 function statusOf(run) {
   if (run.asked === 0) {
-    return "Ask something, and answers appear here one by one.";
+    return "Send a query, and its answers appear here as they arrive.";
   }
   const heard = `${counted(run.answers, "answer")}${run.acks > 0 ? `, ${counted(run.acks, "ack")}` : ""}`;
   const more = run.answers + run.acks > run.rows.length ? ` (the first ${count(run.rows.length)} are listed)` : "";

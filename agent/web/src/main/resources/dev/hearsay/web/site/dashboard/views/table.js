@@ -11,11 +11,11 @@ import { Pager } from "./rows.js";
 /** Rows of a page. */
 export const ROWS = 25;
 
-const TITLES = { status: "Status", name: "Name", address: "Address", rtt: "Round trip", tags: "Tags", incarnation: "Incarnation" };
-const HELP = {
-  rtt: "From this agent, estimated from coordinates",
-  incarnation: "Rises when a member refutes a suspicion or changes its tags",
-};
+/* Enough for all tags of a member, which take at most 512 bytes. */
+const TAG_CHARACTERS = 512;
+
+const TITLES = { status: "Status", name: "Name", address: "Address", rtt: "Round trip", tags: "Tags" };
+const HELP = { rtt: "From this agent, estimated from coordinates" };
 
 /** The table. show(members) fills it; onHover(name or null) is called when a row is pointed at. */
 export class MemberTable {
@@ -117,9 +117,8 @@ export class MemberTable {
     }
     if (before !== member) {
       setText(row.cells.address, address(member));
-      setText(row.cells.incarnation, String(member.incarnation));
       if (before === null || tagsText(before) !== tagsText(member)) {
-        row.cells.tags.replaceChildren(tagsText(member) === "" ? "" : shown(tagsText(member), 90));
+        row.cells.tags.replaceChildren(tagsText(member) === "" ? "" : shown(tagsText(member), TAG_CHARACTERS));
       }
     }
     setText(row.cells.rtt, rttText);

@@ -26,7 +26,7 @@ export function tokenForm(app) {
       ". The token stays in this tab until you close it.",
     ),
     el("label", { for: "token-input" }, "Token"),
-    el("div", { class: "row" }, input, el("button", { class: "primary", id: "token-submit" }, "Use it")),
+    el("div", { class: "row" }, input, el("button", { class: "primary", id: "token-submit" }, "Connect")),
     problem,
   );
   const dialog = el("dialog", { class: "dialog", id: "token-dialog", "aria-labelledby": "token-title" }, form);

@@ -41,7 +41,7 @@ export function writeForm(type, write) {
       const answer = await write(Object.fromEntries([...fields].map(([name, { input }]) => [name, input.value])));
       formProblem(element, result, null);
       result.textContent =
-        answer.value === undefined ? "Written here; it spreads now." : `Now ${count(answer.value)} here; it spreads now.`;
+        answer.value === undefined ? "Written, and spreading to the other members." : `Now ${count(answer.value)} here, and spreading to the other members.`;
     } catch (e) {
       formProblem(element, result, e, inputsByApiName(type, fields));
     }
