@@ -78,6 +78,7 @@ public class ReadmeExamplesTest {
             strings = {
                 "README.md",
                 "docs/library.md",
+                "docs/serf-compatibility.md",
                 "docs/state.md",
                 "docs/services.md",
                 "docs/requests.md",

@@ -1,0 +1,91 @@
+# Alert rules for a Hearsay cluster that Prometheus scrapes as one job. docs/troubleshooting.md has the remedies.
+groups:
+  - name: hearsay-members
+    rules:
+      # The second line restricts this to Hearsay's jobs, whatever they are called.
+      - alert: HearsayDown
+        expr: |
+          up == 0
+            and on (job) max by (job) (max_over_time(hearsay_members_live[1d]))
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Prometheus cannot scrape {{ $labels.instance }}"
+
+      - alert: HearsayUnreachable
+        expr: hearsay_reached == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Other members do not reach {{ $labels.instance }}"
+          description: "Run `hearsay info` there, and follow hearsay.reach_advice."
+
+      - alert: HearsayMembersDisagree
+        expr: max by (job) (hearsay_members_live) != min by (job) (hearsay_members_live)
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The members of {{ $labels.job }} disagree on how many are alive"
+          description: "The network is split, or a member has not joined."
+
+      # This also finds a split into equal halves.
+      - alert: HearsayMemberFailed
+        expr: max by (job) (hearsay_members{status="failed"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.job }} has failed members: {{ $value }}"
+          description: "Restart them, or run `hearsay force-leave NAME` if they are gone for good."
+
+      - alert: HearsayFalseSuspicions
+        expr: increase(hearsay_refutations_total[15m]) > 5
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps being suspected although it runs"
+          description: "Look for packet loss and long pauses."
+
+      - alert: HearsayOverloaded
+        expr: hearsay_lag_worst_minute_seconds > 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps stalling for more than a second"
+          description: "Give it more CPU or heap before the others declare it failed."
+
+      - alert: HearsayNotEncrypted
+        expr: hearsay_encrypted == 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no key, so anybody who reaches it can join"
+
+  - name: hearsay-data
+    rules:
+      - alert: HearsayStateFull
+        expr: increase(hearsay_state_refused_full_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} has no room for the writes of other members"
+          description: "Delete keys, or raise the heap and the limits on all members."
+
+      - alert: HearsayStoreFailing
+        expr: increase(hearsay_state_store_failures_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot write its state store"
+          description: "Its disk is full or broken."
+
+      - alert: HearsayClocksApart
+        expr: increase(hearsay_state_clocks_apart_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The clock of {{ $labels.instance }} differs from another member's"
+          description: "Writes from the clock that is ahead are held back. Check NTP."
+
+      - alert: HearsayServiceDown
+        expr: max by (job) (hearsay_services_down) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.job }} has services whose instances are all critical: {{ $value }}"
+          description: "`hearsay services` names them."
