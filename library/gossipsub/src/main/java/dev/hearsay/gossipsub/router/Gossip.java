@@ -1,0 +1,205 @@
+package dev.hearsay.gossipsub.router;
+
+import dev.hearsay.gossipsub.DropReason;
+import dev.hearsay.gossipsub.MessageId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Repairs what the mesh misses: announces recent messages to subscribers outside it (IHAVE), and fetches what others
+ * announce (IWANT).
+ *
+ * <p>Only the first neighbor that announces a message is asked, since the message may be large. If it has not arrived a
+ * second later, every other announcer is asked, so a liar can delay a message but not suppress it. An announcement is
+ * also a promise: one id of each request is checked later, and counts against the neighbor if the message never came.
+ */
+final class Gossip {
+    /** Leaves time to ask others, whose caches keep a message for two seconds after its last announcement. */
+    private static final long EXCLUSIVE_NANOS = Context.SECOND;
+
+    /** Go's IWantFollowupTime. */
+    private static final long PROMISE_NANOS = 3 * Context.SECOND;
+
+    /** Announcers that are remembered while the first is being waited for. Later ones must announce again. */
+    private static final int MAX_FALLBACKS = 3;
+
+    private final Context context;
+    private final Topics topics;
+    private final SeenCache seen;
+    private final MessageCache cache;
+    private final Scores scores;
+    private final Map<MessageId, Request> requests = new LinkedHashMap<>();
+
+    private static final class Request {
+        final Topic topic;
+        final Neighbor asked;
+        final long askedAt;
+        final List<Neighbor> fallbacks = new ArrayList<>();
+        boolean overdue;
+
+        Request(Topic topic, Neighbor asked, long askedAt) {
+            this.topic = topic;
+            this.asked = asked;
+            this.askedAt = askedAt;
+        }
+    }
+
+    Gossip(Context context, Topics topics, SeenCache seen, MessageCache cache, Scores scores) {
+        this.context = context;
+        this.topics = topics;
+        this.seen = seen;
+        this.cache = cache;
+        this.scores = scores;
+    }
+
+    int requestCount() {
+        return requests.size();
+    }
+
+    void announce(Topic topic) {
+        List<MessageId> ids = cache.recent(topic.name);
+        if (ids.isEmpty()) {
+            return;
+        }
+        RouterConfig config = context.config;
+        List<Link> outside = Context.filter(
+                topic.subscribers,
+                link -> !link.inMesh && !link.peer.isDirect() && mayGossip(link.peer) && !topic.fanout.contains(link));
+        int count = Math.max(config.gossipPeers, (int) (config.gossipShare * outside.size()));
+        for (Link link : context.choose(outside, count)) {
+            int room = Limits.MAX_IHAVE_IDS - link.peer.idsAnnounced;
+            // Each neighbor gets another sample of a long list, so that together they hear of everything.
+            List<MessageId> some =
+                    ids.size() <= room ? ids : new ArrayList<>(context.choose(new ArrayList<>(ids), room));
+            if (!some.isEmpty()) {
+                link.peer.idsAnnounced += some.size();
+                context.controlFor(link.peer).ihave.add(new Rpc.IHave(topic.name, some));
+            }
+        }
+    }
+
+    void onIHave(Neighbor peer, List<Rpc.IHave> announcements) {
+        if (!mayGossip(peer)) {
+            context.drop(DropReason.LOW_SCORE);
+            return;
+        }
+        if (++peer.ihaveFrames > Limits.MAX_IHAVE_FRAMES) {
+            context.drop(DropReason.IHAVE_LIMIT);
+            return;
+        }
+        List<Neighbor.Promise> asked = new ArrayList<>();
+        for (Rpc.IHave announcement : announcements) {
+            Topic topic = topics.joined(announcement.topic());
+            if (topic != null) {
+                request(peer, topic, announcement.ids(), asked);
+            }
+        }
+        peer.promises.addAll(context.choose(asked, 1));
+    }
+
+    private void request(Neighbor peer, Topic topic, List<MessageId> ids, List<Neighbor.Promise> asked) {
+        for (MessageId id : ids) {
+            if (Limits.isTooLong(id)) {
+                context.drop(DropReason.BAD_ID);
+            } else if (seen.get(topic.name, id) == null) {
+                if (peer.idsRequested >= Limits.MAX_IHAVE_IDS) {
+                    context.drop(DropReason.IHAVE_LIMIT);
+                    return;
+                }
+                peer.idsRequested++;
+                if (claim(peer, topic, id)) {
+                    context.controlFor(peer).iwant.add(id);
+                    asked.add(new Neighbor.Promise(topic.name, id, context.now));
+                }
+            }
+        }
+    }
+
+    /** Notes an announcement, and returns whether the neighbor is to be asked at once. */
+    private boolean claim(Neighbor peer, Topic topic, MessageId id) {
+        Request request = requests.get(id);
+        if (request == null) {
+            if (requests.size() < context.config.bounds.requests()) {
+                requests.put(id, new Request(topic, peer, context.now));
+            } else {
+                context.drop(DropReason.REQUESTS_FULL);
+            }
+            return true;
+        }
+        if (request.topic != topic) {
+            return true;
+        }
+        if (request.asked == peer || request.fallbacks.contains(peer)) {
+            return false;
+        }
+        if (request.fallbacks.size() < MAX_FALLBACKS) {
+            request.fallbacks.add(peer);
+        }
+        return request.overdue;
+    }
+
+    void onIWant(Neighbor peer, List<MessageId> ids) {
+        if (!mayGossip(peer)) {
+            context.drop(DropReason.LOW_SCORE);
+            return;
+        }
+        if (ids.size() > Limits.MAX_IHAVE_IDS) {
+            context.drop(DropReason.IWANT_LIMIT);
+        }
+        for (MessageId id : ids.subList(0, Math.min(ids.size(), Limits.MAX_IHAVE_IDS))) {
+            for (MessageCache.Cached cached : cache.find(id)) {
+                if (Collections.frequency(cached.requests(), peer) >= Limits.MAX_RETRANSMISSIONS) {
+                    context.drop(DropReason.IWANT_LIMIT);
+                } else {
+                    cached.requests().add(peer);
+                    context.out.forward(peer.id, id, cached.message());
+                }
+            }
+        }
+    }
+
+    /** Asks other announcers for messages that are overdue, and forgets requests that are settled or hopeless. */
+    void followUp() {
+        Iterator<Map.Entry<MessageId, Request>> each = requests.entrySet().iterator();
+        while (each.hasNext()) {
+            Map.Entry<MessageId, Request> next = each.next();
+            Request request = next.getValue();
+            long waited = context.now - request.askedAt;
+            if (seen.get(request.topic.name, next.getKey()) != null || !request.topic.isJoined()) {
+                each.remove();
+            } else if (!request.overdue && waited >= EXCLUSIVE_NANOS) {
+                request.overdue = true;
+                askFallbacks(next.getKey(), request);
+            } else if (waited >= PROMISE_NANOS) {
+                each.remove();
+            }
+        }
+    }
+
+    /** Holds nobody to a promise: this late, an honest announcer may have dropped the message from its cache. */
+    private void askFallbacks(MessageId id, Request request) {
+        for (Neighbor peer : request.fallbacks) {
+            if (peer.connected && mayGossip(peer) && peer.idsRequested < Limits.MAX_IHAVE_IDS) {
+                peer.idsRequested++;
+                context.controlFor(peer).iwant.add(id);
+            }
+        }
+    }
+
+    void checkPromises(Neighbor peer) {
+        while (!peer.promises.isEmpty() && context.now - peer.promises.get(0).askedAt() >= PROMISE_NANOS) {
+            Neighbor.Promise promise = peer.promises.remove(0);
+            if (seen.get(promise.topic(), promise.id()) == null && topics.joined(promise.topic()) != null) {
+                scores.violated(peer, promise.topic(), 1, "announced a message and did not send it");
+            }
+        }
+    }
+
+    private boolean mayGossip(Neighbor peer) {
+        return peer.reaches(context.config.scoring.gossipThreshold());
+    }
+}

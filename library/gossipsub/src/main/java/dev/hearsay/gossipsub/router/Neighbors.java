@@ -1,0 +1,88 @@
+package dev.hearsay.gossipsub.router;
+
+import dev.hearsay.gossipsub.DropReason;
+import dev.hearsay.gossipsub.PeerId;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The connected peers, and those whose score is retained so that reconnecting does not clear it. */
+final class Neighbors {
+    /** As long as penalties take to fade to 1/e. A retained score does not fade. */
+    private static final long RETAIN_NANOS = 600 * Context.SECOND;
+
+    private final Context context;
+    private final Map<PeerId, Neighbor> connected = new LinkedHashMap<>();
+    private final Map<PeerId, Neighbor> retained = new LinkedHashMap<>();
+    private final Map<String, Integer> peersAtAddress = new HashMap<>();
+
+    Neighbors(Context context) {
+        this.context = context;
+    }
+
+    Collection<Neighbor> all() {
+        return connected.values();
+    }
+
+    @Nullable Neighbor connected(PeerId id) {
+        return connected.get(id);
+    }
+
+    @Nullable Neighbor known(PeerId id) {
+        Neighbor peer = connected.get(id);
+        return peer != null ? peer : retained.get(id);
+    }
+
+    int retainedCount() {
+        return retained.size();
+    }
+
+    /** Returns how many connected peers have this neighbor's address, or 0 if it is exempt or disconnected. */
+    int sharingAddressWith(Neighbor peer) {
+        String ip = peer.contact.ip();
+        return ip == null || !peer.connected ? 0 : peersAtAddress.getOrDefault(ip, 0);
+    }
+
+    Neighbor add(Contact contact) {
+        Neighbor peer = retained.remove(contact.id());
+        if (peer == null) {
+            peer = new Neighbor(contact);
+        }
+        peer.contact = contact;
+        peer.connected = true;
+        connected.put(peer.id, peer);
+        countAddress(contact.ip(), 1);
+        return peer;
+    }
+
+    void remove(Neighbor peer) {
+        connected.remove(peer.id);
+        countAddress(peer.contact.ip(), -1);
+        peer.connected = false;
+        peer.disconnectedAt = context.now;
+        peer.record = null;
+        peer.declined.clear();
+        peer.promises.clear();
+        retained.put(peer.id, peer);
+        if (retained.size() > context.config.bounds.retainedPeers()) {
+            retained.remove(retained.keySet().iterator().next());
+            context.drop(DropReason.RETAINED_FULL);
+        }
+    }
+
+    void expire() {
+        Iterator<Neighbor> oldest = retained.values().iterator();
+        while (oldest.hasNext() && context.now - oldest.next().disconnectedAt >= RETAIN_NANOS) {
+            oldest.remove();
+        }
+    }
+
+    private void countAddress(@Nullable String ip, int change) {
+        if (ip != null && peersAtAddress.merge(ip, change, Integer::sum) == 0) {
+            peersAtAddress.remove(ip);
+        }
+    }
+}
