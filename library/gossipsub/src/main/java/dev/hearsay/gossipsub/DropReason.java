@@ -41,6 +41,12 @@ public enum DropReason {
     OVERSIZED,
     /** A frame could not be decoded. */
     MALFORMED,
+    /** A connection was refused or ended because of a limit: in all, for its address, or on memory. */
+    CONNECTION_LIMIT,
+    /** A neighbor opened too many streams or requests at once. */
+    STREAM_LIMIT,
+    /** An inbound connection ended before its handshake did. */
+    HANDSHAKE_FAILED,
     /** A signed peer record is invalid or too large. */
     BAD_RECORD,
     /** A neighbor subscribed to more than 1,000 topics, or to one whose name exceeds 256 characters. */

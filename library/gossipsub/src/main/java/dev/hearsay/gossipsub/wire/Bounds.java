@@ -43,6 +43,9 @@ public final class Bounds {
     /** Pushed identify messages between two ticks; each costs a signature check. Further ones are reset. */
     static final int MAX_PUSHES_PER_TICK = 4;
 
+    /** Malformed RPCs and messages between two ticks. Then the connection ends. */
+    static final int MAX_MALFORMED_PER_TICK = 64;
+
     /** Protocols that are kept from identify. */
     static final int MAX_PROTOCOLS = 128;
 

@@ -47,6 +47,13 @@ public final class Buffer {
 
     /** Appends bytes that the caller then fills in, and returns their index in {@link #array}, which may be new. */
     int extend(int length) {
+        reserve(length);
+        end += length;
+        return end - length;
+    }
+
+    /** Makes room for that many more bytes. */
+    void reserve(int length) {
         if (array.length - end < length) {
             int size = size();
             // Moving only when half is free keeps the cost linear.
@@ -58,8 +65,6 @@ public final class Buffer {
             start = 0;
             end = size;
         }
-        end += length;
-        return end - length;
     }
 
     public void skip(int length) {
@@ -73,6 +78,12 @@ public final class Buffer {
 
     public void clear() {
         skip(size());
+    }
+
+    /** Empties the buffer, and gives back its memory. */
+    void release() {
+        clear();
+        array = EMPTY;
     }
 
     /** Gives back the memory that the content does not need. */

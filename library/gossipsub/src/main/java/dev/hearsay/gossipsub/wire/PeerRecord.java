@@ -63,10 +63,7 @@ public record PeerRecord(PeerId peer, long seq, List<Multiaddr> addresses) {
             }
             PeerRecord record = decode(payload);
             PublicKey signer = PublicKey.decode(key);
-            byte[] signed = signed(payload);
-            return type.equals(TYPE)
-                            && signer.peerId().equals(record.peer)
-                            && signer.verify(signed, signed.length, signature)
+            return type.equals(TYPE) && signer.peerId().equals(record.peer) && signer.verify(signed(payload), signature)
                     ? Optional.of(record)
                     : Optional.empty();
         } catch (IOException | IllegalArgumentException e) {

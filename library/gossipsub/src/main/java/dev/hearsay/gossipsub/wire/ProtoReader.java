@@ -58,7 +58,7 @@ final class ProtoReader {
 
     String text() throws IOException {
         expect(WireFormat.WIRETYPE_LENGTH_DELIMITED);
-        return in.readStringRequireUtf8();
+        return in.readString();
     }
 
     /** Enters a nested message. Within {@code fields}, {@link #next} ends where that message does. */

@@ -38,7 +38,7 @@ public final class PublicKey {
 
     @FunctionalInterface
     private interface Verifier {
-        boolean verify(byte[] data, int length, byte[] signature) throws GeneralSecurityException, IOException;
+        boolean verify(byte[] data, byte[] signature) throws GeneralSecurityException, IOException;
     }
 
     private final PeerId peerId;
@@ -89,10 +89,10 @@ public final class PublicKey {
         return peerId;
     }
 
-    /** Returns whether the signature is this key's over the first {@code length} bytes. Never throws. */
-    public boolean verify(byte[] data, int length, byte[] signature) {
+    /** Returns whether the signature is this key's over the data. Never throws. */
+    public boolean verify(byte[] data, byte[] signature) {
         try {
-            return verifier.verify(data, length, signature);
+            return verifier.verify(data, signature);
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             return false;
         }
@@ -112,8 +112,8 @@ public final class PublicKey {
         if (point == null) {
             throw new WireException("an Ed25519 key is malformed");
         }
-        return (data, length, signature) ->
-                signature.length == Ed25519.SIGNATURE_SIZE && Ed25519.verify(signature, 0, point, data, 0, length);
+        return (data, signature) ->
+                signature.length == Ed25519.SIGNATURE_SIZE && Ed25519.verify(signature, 0, point, data, 0, data.length);
     }
 
     private static Verifier secp256k1(byte[] key) throws WireException {
@@ -140,16 +140,14 @@ public final class PublicKey {
 
     private static Verifier onCurve(X9ECParameters curve, ECPoint point) {
         ECPublicKeyParameters key = new ECPublicKeyParameters(point, new ECDomainParameters(curve));
-        return (data, length, signature) -> {
+        return (data, signature) -> {
             if (signature.length > MAX_ECDSA_SIGNATURE_BYTES) {
                 return false;
             }
             BigInteger[] rs = StandardDSAEncoding.INSTANCE.decode(curve.getN(), signature);
-            MessageDigest digest = sha256();
-            digest.update(data, 0, length);
             ECDSASigner signer = new ECDSASigner();
             signer.init(false, key);
-            return signer.verifySignature(digest.digest(), rs[0], rs[1]);
+            return signer.verifySignature(sha256().digest(data), rs[0], rs[1]);
         };
     }
 
@@ -163,10 +161,10 @@ public final class PublicKey {
         if (key.getPublicExponent().bitLength() > MAX_RSA_EXPONENT_BITS) {
             throw new WireException("an RSA key's exponent has more than " + MAX_RSA_EXPONENT_BITS + " bits");
         }
-        return (data, length, signature) -> {
+        return (data, signature) -> {
             Signature check = Signature.getInstance("SHA256withRSA");
             check.initVerify(key);
-            check.update(data, 0, length);
+            check.update(data);
             return check.verify(signature);
         };
     }
