@@ -87,7 +87,7 @@ public final class ClusterCaches implements AutoCloseable {
         Set<String> open = requireNonNull(OPEN.get(cluster, node -> ConcurrentHashMap.newKeySet()));
         if (!open.add(group.name())) {
             throw new IllegalStateException(
-                    "cache group " + group.name() + " is open on this node already: share it, or choose another group");
+                    "cache group " + group.name() + " is already open on this node: share it, or choose another group");
         }
         onClose.push(() -> open.remove(group.name()));
         onClose.push(cluster.state().watch(this::onChange)::close);

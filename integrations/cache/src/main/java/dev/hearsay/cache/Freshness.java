@@ -184,7 +184,7 @@ final class Freshness {
         if (!next.ahead().isEmpty()) {
             LOG.warn(
                     "Cache group {} is bypassed: this node refuses the heartbeats of {}, whose clocks are too far ahead of its own."
-                            + " Set the clocks of these machines right",
+                            + " Correct the clocks of these machines",
                     group.name(),
                     next.ahead());
         } else if (next.bypass()) {

@@ -16,7 +16,7 @@ public final class ClockAhead extends IOException {
     /** Makes an exception for a clock that is ahead by this time. */
     public ClockAhead(long aheadMillis) {
         super(
-                "it is written here, but the other members do not take it until the clock of this machine is set right: it is "
+                "the write is applied here, but the other members refuse it until this machine's clock is corrected: it is "
                         + Duration.ofMillis(aheadMillis).toSeconds() + " s ahead of those of most members");
         this.aheadMillis = aheadMillis;
     }

@@ -155,8 +155,7 @@ final class AddressWatch {
             String address = NetUtil.toAddressString(bound);
             if (lost) {
                 log.warn(
-                        "node '{}' listens on {} only, which this machine has no longer: others do not reach it. Start it anew, or bind it to"
-                                + " 0.0.0.0 or [::]: then it follows when the address changes",
+                        "node '{}' listens on {} only, which this machine has no longer, so others cannot reach it. Restart it, or bind it to 0.0.0.0 or [::] so that it follows address changes",
                         settings.name,
                         address);
             } else {

@@ -171,7 +171,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         if (!warned || now - warnedAt > QUIET_NANOS) {
             warned = true;
             warnedAt = now;
-            log.warn("cannot accept a stream: {} (said once a minute at most)", cause.toString());
+            log.warn("cannot accept a stream: {} (logged at most once a minute)", cause.toString());
         }
         listening.config().setAutoRead(false);
         listening.eventLoop().schedule(this::admit, 1, TimeUnit.SECONDS);

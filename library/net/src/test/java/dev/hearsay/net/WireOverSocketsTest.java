@@ -71,14 +71,14 @@ class WireOverSocketsTest {
         assertEquals(
                 "malformed answer: Encryption is configured but remote state is not encrypted; "
                         + "this side encrypts and the other does not: give the other the key, "
-                        + "or verify nothing while keys are rolled out",
+                        + "or turn verification off while keys are rolled out",
                 refusal(encrypted, plain));
         Cluster lenient =
                 start("lenient", keys(OLD).toBuilder().verifyIncoming(false).build());
         assertEquals(
                 "refused: Remote state is encrypted and encryption is not configured; "
                         + "this side encrypts and the other does not: give the other the key, "
-                        + "or verify nothing while keys are rolled out",
+                        + "or turn verification off while keys are rolled out",
                 refusal(lenient, plain));
         Cluster half = start("half", keys(OLD).toBuilder().verifyOutgoing(false).build());
         assertEquals(
@@ -121,7 +121,7 @@ class WireOverSocketsTest {
             listener.join();
 
             assertTrue(error.startsWith("closed without an answer"), error);
-            assertTrue(error.endsWith("; it may have another label, or be no member of anything"), error);
+            assertTrue(error.endsWith("; it may have another label, or not be a cluster member at all"), error);
         }
     }
 

@@ -31,10 +31,10 @@ record LabField(
     static final List<LabField> FIELDS = List.of(
             field("n", "Nodes", "", 2, 100_000, 100)
                     .inSwim(2000, 50)
-                    .help("How many there are. 10,000 are comfortable for a rumor; more take memory and patience."),
+                    .help("The number of nodes. A rumor runs smoothly among 10,000; more need memory and patience."),
             field("fanout", "Fan-out", "", 1, 32, 3)
                     .only(Protocol.PUSH, Protocol.PUSH_THEN_PULL, Protocol.SWIM)
-                    .help("To how many others a node tells its news in a round."),
+                    .help("How many other nodes a node tells in each round."),
             field("interval", "Interval", "ms", 10, 10_000, 200)
                     .inSwim(10_000, 1000)
                     .help(
@@ -43,26 +43,26 @@ record LabField(
                                     + " again to whoever has not acknowledged."),
             field("rounds", "Rounds", "", 1, 16, 3)
                     .only(Protocol.PUSH, Protocol.PUSH_THEN_PULL)
-                    .help("How often a node tells of the rumor once it has it."),
+                    .help("For how many rounds a node spreads the rumor."),
             field("exchange", "Exchange", "ms", 0, 60_000, 5000)
                     .only(Protocol.PUSH, Protocol.PUSH_THEN_PULL)
                     .help(
                             "How often a node compares what it has with another, to find what pushing has missed. 0: never."),
-            field("loss", "Loss", "%", 0, 90, 0).withDecimals().help("Share of packets that vanish on their way."),
+            field("loss", "Loss", "%", 0, 90, 0).withDecimals().help("Share of packets that are lost."),
             field("latency", "Latency", "ms", 0, 2000, 30)
                     .help("One way, on average: evenly spread from half to one and a half times that."),
             field("bytes", "Rumor", "bytes", 0, 1000, 32)
                     .only(Protocol.PUSH, Protocol.PULL, Protocol.PUSH_PULL, Protocol.PUSH_THEN_PULL, Protocol.BROADCAST)
-                    .help("How long the rumor itself is. It always fits into a packet."),
+                    .help("The size of the rumor. It always fits into a packet."),
             field("uplink", "Uplink", "ms", 1, 1000, 10)
                     .only(Protocol.BROADCAST)
                     .help("How long the server's uplink takes for each message."),
             field("guards", "Guards", "", 0, 5, 0)
                     .only(Protocol.SWIM)
                     .help(
-                            "To how many others a node keeps an idle stream, which tells both at once when the other's process dies."),
+                            "How many idle connections a node keeps. Each reveals at once that the process at its other end has died."),
             field("seed", "Seed", "", 0, Integer.MAX_VALUE, 1)
-                    .help("Everything left to chance follows from it: the same seed, the same run."));
+                    .help("Determines all random choices: the same seed gives the same run."));
 
     /** A whole number, the same for all protocols. */
     private static LabField field(String name, String label, String unit, double least, double most, double usual) {

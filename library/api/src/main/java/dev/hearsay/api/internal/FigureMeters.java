@@ -94,7 +94,7 @@ public final class FigureMeters {
                     .register(registry);
         } else if (name.startsWith(DROPPED)) {
             FunctionCounter.builder(OURS + "packets.rejected", values, from -> value(from, name))
-                    .description("What came from the network and was dropped, by reason")
+                    .description("Incoming packets that were dropped, by reason")
                     .tag("reason", name.substring(DROPPED.length()))
                     .register(registry);
         } else {

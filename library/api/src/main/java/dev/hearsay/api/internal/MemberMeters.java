@@ -17,7 +17,7 @@ public final class MemberMeters {
     public static void register(MeterRegistry registry, Cluster cluster) {
         for (ClusterMember.Status status : ClusterMember.Status.values()) {
             Gauge.builder("hearsay.members", cluster, from -> count(from, status))
-                    .description("Members by status, as this node believes")
+                    .description("Members by status, as this node sees them")
                     .tag("status", status.text())
                     .register(registry);
         }
@@ -26,7 +26,7 @@ public final class MemberMeters {
             events.put(
                     kind,
                     Counter.builder("hearsay.member.events")
-                            .description("Events about members that this node heard")
+                            .description("Member events that this node received")
                             .tag("kind", kind.name().toLowerCase(Locale.ROOT))
                             .register(registry));
         }

@@ -21,7 +21,7 @@ public final class ServiceMeters {
                 .register(registry);
         for (HealthStatus status : HealthStatus.values()) {
             Gauge.builder("hearsay.service.instances", () -> count(all(cluster.services()), status))
-                    .description("Instances on all members by status, as this node believes")
+                    .description("Instances on all members by status, as this node sees them")
                     .tag("status", status.text())
                     .register(registry);
             Gauge.builder("hearsay.service.local.instances", () -> count(local(cluster), status))

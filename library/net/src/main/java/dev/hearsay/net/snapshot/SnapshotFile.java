@@ -89,7 +89,7 @@ public final class SnapshotFile {
             }
             if (!disk.claim()) {
                 log.warn(
-                        "snapshot file {}: another node writes it, too, and what it remembers is lost to this one; give each a file of its own",
+                        "snapshot file {}: another node writes it, too, and overwrites this node's entries; give each a file of its own",
                         file);
             }
             SnapshotFile snapshot = new SnapshotFile(file, remembered, disk);
@@ -139,8 +139,7 @@ public final class SnapshotFile {
             if (!SnapshotReader.isSnapshot(in)) {
                 throw new HearsayException(
                         file
-                                + " is no snapshot, but another program's file, and is left as it is; give the name of another file,"
-                                + " or move this one away",
+                                + " is not a snapshot, but another program's file, and is left as it is; choose another file, or move this one away",
                         null);
             }
         }

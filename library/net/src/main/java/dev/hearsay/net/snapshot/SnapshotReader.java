@@ -132,7 +132,7 @@ final class SnapshotReader {
         try {
             line(text.decode(ByteBuffer.wrap(bytes, 0, length)).toString());
         } catch (CharacterCodingException e) {
-            ignore("is no text in UTF-8");
+            ignore("is not valid UTF-8");
         }
     }
 
@@ -155,7 +155,7 @@ final class SnapshotReader {
                 queryClock = 0;
             }
         } else if (!line.isEmpty() && !line.startsWith("#") && !line.startsWith("coordinate: ")) {
-            ignore("says nothing known: " + excerpt(line));
+            ignore("is not recognized: " + excerpt(line));
         }
     }
 

@@ -149,8 +149,7 @@ final class MvStoreFile implements EntryStore {
     static HearsayException foreign(Path file) {
         return new HearsayException(
                 file
-                        + " is no state store, but another program's file, and is left as it is; give the name of another file,"
-                        + " or move this one away",
+                        + " is not a state store, but another program's file, and is left as it is; choose another file, or move this one away",
                 null);
     }
 
@@ -315,10 +314,7 @@ final class MvStoreFile implements EntryStore {
             onDisk(open);
             return shrink(open) && bytes() < before;
         } catch (RuntimeException e) {
-            log.warn(
-                    "state store {}: the disk refuses to make it smaller, and it is opened anew: {}",
-                    file,
-                    DiskFault.describe(e));
+            log.warn("state store {}: compaction failed, so it is reopened: {}", file, DiskFault.describe(e));
             abandon();
             return false;
         }

@@ -92,7 +92,7 @@ final class RecordReader {
                 note(e);
             }
         }
-        reason = reason.isEmpty() ? "stands in a tree out of order" : reason;
+        reason = reason.isEmpty() ? "is out of order in its tree" : reason;
         damaged = Math.max(1, size - found.size());
     }
 
@@ -108,7 +108,7 @@ final class RecordReader {
 
     private void note(Throwable e) {
         if (DiskFault.of(e) != null) {
-            throw new IllegalStateException("the disk does not give all of it", e);
+            throw new IllegalStateException("it cannot be read completely", e);
         }
         reason = reason.isEmpty() ? String.valueOf(e.getMessage()) : reason;
     }

@@ -106,7 +106,7 @@ final class StoreFiles {
     private static HearsayException refused(Path file, String fault, @Nullable Throwable e) {
         return new HearsayException(
                 "cannot open the state store " + file + ": " + fault
-                        + "; the file is left as it is: start again when that is mended, or start without one",
+                        + "; the file is left as it is: fix that and start again, or start without a store",
                 e);
     }
 
@@ -135,7 +135,7 @@ final class StoreFiles {
             Path aside = keepAside(file);
             if (kept.entries().isEmpty()) {
                 log.error(
-                        "state store {}: nothing in it can be read; it is kept as {}, and this node begins with nothing and learns from others",
+                        "state store {}: nothing in it can be read; it is kept as {}, and this node starts empty and fetches the state from others",
                         file,
                         aside);
             } else {
@@ -145,7 +145,7 @@ final class StoreFiles {
             return new Opened(new MvStoreFile(file, sync), kept);
         } catch (IOException e) {
             throw new HearsayException(
-                    "the state store " + file + " is damaged and cannot be written anew: " + DiskFault.describe(e), e);
+                    "the state store " + file + " is damaged and cannot be rewritten: " + DiskFault.describe(e), e);
         }
     }
 
@@ -153,7 +153,7 @@ final class StoreFiles {
         Path directory = file.toAbsolutePath().getParent();
         if (directory == null || !Files.isDirectory(directory)) {
             throw new HearsayException(
-                    "cannot make the state store " + file + ": there is no directory " + directory, null);
+                    "cannot create the state store " + file + ": there is no directory " + directory, null);
         }
         boolean usable = Files.exists(file)
                 ? Files.isRegularFile(file) && Files.isReadable(file) && Files.isWritable(file)

@@ -158,7 +158,7 @@ class SnapshotFileTest {
             Files.writeString(file, content);
             HearsayException refused =
                     assertThrows(HearsayException.class, () -> SnapshotFile.open(file, false, Thread::new));
-            assertTrue(String.valueOf(refused.getMessage()).contains(file + " is no snapshot"), refused::toString);
+            assertTrue(String.valueOf(refused.getMessage()).contains(file + " is not a snapshot"), refused::toString);
             assertEquals(content, Files.readString(file));
         }
     }

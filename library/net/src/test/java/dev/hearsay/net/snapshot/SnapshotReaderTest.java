@@ -124,13 +124,13 @@ class SnapshotReaderTest {
         file.writeBytes(("alive: " + "x".repeat(100_000) + " 10.0.0.1:7946\n").getBytes(StandardCharsets.UTF_8));
         file.writeBytes("alive: b 10.0.0.2:7947\n".getBytes(StandardCharsets.UTF_8));
         assertEquals(List.of("b at 10.0.0.2:7947"), known(read(false, file.toByteArray())));
-        assertEquals(List.of("1 is no text in UTF-8", "2 is longer than 4096 bytes"), ignored);
+        assertEquals(List.of("1 is not valid UTF-8", "2 is longer than 4096 bytes"), ignored);
     }
 
     @Test
     void whatIsShownOfALineIsShortAndHarmless() {
         read(false, "\u001b[2Jhello" + "x".repeat(100) + "\n");
-        assertEquals(List.of("1 says nothing known: '?[2Jhello" + "x".repeat(51) + "...'"), ignored);
+        assertEquals(List.of("1 is not recognized: '?[2Jhello" + "x".repeat(51) + "...'"), ignored);
     }
 
     @Test

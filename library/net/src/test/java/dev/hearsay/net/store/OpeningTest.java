@@ -93,7 +93,7 @@ class OpeningTest {
         for (String content : List.of("{\"node_name\": \"a\"}", "key ".repeat(5000), "x")) {
             Path file = Files.writeString(directory.resolve("other.json"), content);
             HearsayException refused = assertThrows(HearsayException.class, () -> StoreFiles.open(file, false));
-            assertTrue(refused.getMessage().contains(file + " is no state store"), refused::toString);
+            assertTrue(refused.getMessage().contains(file + " is not a state store"), refused::toString);
             assertEquals(content, Files.readString(file));
         }
     }
@@ -106,7 +106,7 @@ class OpeningTest {
         }
         byte[] before = Files.readAllBytes(file);
         HearsayException refused = assertThrows(HearsayException.class, () -> StoreFiles.open(file, false));
-        assertTrue(refused.getMessage().contains(file + " is no state store"), refused::toString);
+        assertTrue(refused.getMessage().contains(file + " is not a state store"), refused::toString);
         assertArrayEquals(before, Files.readAllBytes(file));
     }
 

@@ -66,8 +66,7 @@ final class NameHolderCheck {
                 refuse();
             } else {
                 log.info(
-                        "the name '{}' is that of a member at {}, which does not answer: waiting until the others have"
-                                + " given it up",
+                        "the name '{}' is that of a member at {}, which does not answer: waiting until the others have declared it failed",
                         name(),
                         holder.address());
                 await();

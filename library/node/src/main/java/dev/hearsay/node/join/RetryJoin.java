@@ -157,7 +157,7 @@ final class RetryJoin {
         } else if (!told && loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
             told = true;
             log.warn(
-                    "node '{}' is alone: none of its seeds has answered for {} s. It goes on asking. {}",
+                    "node '{}' is alone: none of its seeds has answered for {} s. It keeps trying. {}",
                     name,
                     Duration.ofNanos(loop.nanoTime() - aloneSince).toSeconds(),
                     result.failures());

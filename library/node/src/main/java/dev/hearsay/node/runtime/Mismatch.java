@@ -19,7 +19,7 @@ public final class Mismatch {
     private static final String KEYS_DIFFER = "the keys differ: compare the keys of both sides";
     private static final String ONLY_THEY_ENCRYPT = "the other side encrypts and this one has no key: give it the key";
     private static final String ONLY_WE_ENCRYPT =
-            "this side encrypts and the other does not: give the other the key, or verify nothing while keys are rolled out";
+            "this side encrypts and the other does not: give the other the key, or turn verification off while keys are rolled out";
     private static final String LABELS_DIFFER = "the labels differ: compare the labels of both sides";
 
     private static final Logger log = LoggerFactory.getLogger(Mismatch.class);

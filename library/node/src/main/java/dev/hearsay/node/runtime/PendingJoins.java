@@ -115,7 +115,7 @@ public final class PendingJoins {
         String told = failure == StreamFailure.DENIED ? Mismatch.explainRefusal(detail) : detail;
         String text = failure.text() + (told.isEmpty() ? "" : ": " + told);
         return failure == StreamFailure.CLOSED
-                ? text + "; it may have another label, or be no member of anything"
+                ? text + "; it may have another label, or not be a cluster member at all"
                 : text;
     }
 

@@ -19,10 +19,10 @@ public final class ReachAdvice {
             case REACHED -> "";
             case UNREACHED ->
                 "other members do not reach this node at " + announced
-                        + ", the address it announces, and take it for failed: announce one that they reach (-advertise), and let "
+                        + ", the address it announces, and consider it failed: announce one that they reach (-advertise), and let "
                         + ports + " in through every firewall";
             case SUSPECTED ->
-                "other members suspect this node again and again, and it refutes that each time: packets"
+                "other members keep suspecting this node, and it refutes that each time: packets"
                         + " between them and this node get lost, or only some of them reach it at " + announced
                         + ", the address it announces: let " + ports
                         + " in from every member, or announce an address that all of them reach (-advertise)";
@@ -31,8 +31,7 @@ public final class ReachAdvice {
                         + ", the address this node announces, only connections do: let UDP port "
                         + announced.port() + " in through every firewall";
             case ALONE ->
-                "no other member answers this node: it is cut off from them, or they are all gone, and what it says of them is old. "
-                        + "Look at its network, and whether the others run";
+                "no other member answers this node: it is cut off from them, or they are all gone, so its member list is stale. Check its network, and whether the others are running";
         };
     }
 

@@ -92,7 +92,7 @@ public final class Registry {
         String id = registration.service().id();
         if (!offers.containsKey(id) && offers.minus(Services.WHOLE_MEMBER).size() >= Services.MAX_SERVICES) {
             throw new IllegalArgumentException(
-                    "this member has " + Services.MAX_SERVICES + " services: there may be no more");
+                    "this member has " + Services.MAX_SERVICES + " services: that is the limit");
         }
         define(id, registration.service(), registration.checks(), reason == null ? offer(id).maintenance : reason);
     }
@@ -119,7 +119,7 @@ public final class Registry {
         all.put(id, given.withId(id).withName(given.name().isEmpty() ? id : given.name()));
         if (all.size() > Registration.MAX_CHECKS) {
             throw new IllegalArgumentException(
-                    subject(serviceId) + " has " + Registration.MAX_CHECKS + " checks: there may be no more");
+                    subject(serviceId) + " has " + Registration.MAX_CHECKS + " checks: that is the limit");
         }
         define(serviceId, offer.service, all.values(), offer.maintenance);
     }

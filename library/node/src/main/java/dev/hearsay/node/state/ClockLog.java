@@ -29,23 +29,23 @@ public final class ClockLog {
             Duration by = Duration.ofMillis(Math.abs(apart.aheadMillis()));
             if (apart.aheadMillis() > 0) {
                 log.warn(
-                        "the clock of node '{}' shows {}, {} ahead of those of most members: they do not take what it writes to shared state until its clock is set right",
+                        "the clock of node '{}' shows {}, {} ahead of those of most members: they refuse its writes to shared state until its clock is corrected",
                         node,
                         clock,
                         seconds(by));
             } else if (apart.aheadMillis() < 0) {
                 log.warn(
-                        "the clock of node '{}' shows {}, {} behind those of most members: it does not take what they write to shared state until its clock is set right",
+                        "the clock of node '{}' shows {}, {} behind those of most members: it refuses their writes to shared state until its clock is corrected",
                         node,
                         clock,
                         seconds(by));
             } else {
-                log.info("the clock of node '{}' shows {}, as those of most members", node, clock);
+                log.info("the clock of node '{}' shows {}, in agreement with most members", node, clock);
             }
             return true;
         } else if (event instanceof Event.StateStampsSet set) {
             log.warn(
-                    "the clock of node '{}' was {} ahead and has been set back to {}: {} entries of shared state that it wrote meanwhile are written anew, with the right times",
+                    "the clock of node '{}' was {} ahead and has been set back to {}: {} entries of shared state that it wrote meanwhile are rewritten with correct timestamps",
                     node,
                     seconds(Duration.ofMillis(set.aheadMillis())),
                     Instant.ofEpochMilli(wallMillis.getAsLong()),
@@ -60,7 +60,7 @@ public final class ClockLog {
         waiting.stream()
                 .max(Comparator.comparingLong(Entry::time))
                 .ifPresent(last -> log.warn(
-                        "node '{}' does not use {} of the {} entries of its state store yet: they were written ahead of this machine's clock, which shows {}, the last {} ahead by {}. They come in when the clock gets there",
+                        "node '{}' does not use {} of the {} entries of its state store yet: they were written ahead of this machine's clock, which shows {}, the last {} ahead by {}. They become visible when the clock catches up",
                         node,
                         waiting.size(),
                         kept,

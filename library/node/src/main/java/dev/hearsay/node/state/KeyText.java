@@ -93,7 +93,8 @@ public final class KeyText {
             return bytes;
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException(
-                    what + " '" + text + "' is no text: it has half a pair of surrogates, which UTF-8 cannot say", e);
+                    what + " '" + text + "' is not valid text: it has half a surrogate pair, which UTF-8 cannot encode",
+                    e);
         }
     }
 }

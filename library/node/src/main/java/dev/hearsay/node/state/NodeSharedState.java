@@ -146,7 +146,7 @@ public final class NodeSharedState implements State, Feature {
             int refused = state.restore(kept, store.synced(), writers, now, out);
             if (refused > 0) {
                 log.warn(
-                        "node '{}' does not use {} of the {} entries of its state store: they do not fit their checksums, or break a rule of their type",
+                        "node '{}' does not use {} of the {} entries of its state store: they do not match their checksums, or break a rule of their type",
                         context.name(),
                         refused,
                         kept.size());
@@ -226,7 +226,7 @@ public final class NodeSharedState implements State, Feature {
                                 promise,
                                 new IllegalStateException(
                                         "cannot catch up with '" + compared.member()
-                                                + "': it is no live member that shares state, or this node had to refuse some of its entries"));
+                                                + "': it is not a live member that shares state, or this node had to refuse some of its entries"));
             }
         }
         comparisons.remove(compared.member());

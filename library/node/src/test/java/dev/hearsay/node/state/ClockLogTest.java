@@ -61,13 +61,11 @@ class ClockLogTest {
         assertFalse(ClockLog.on(new Event.LeaveCompleted(), "a", () -> WALL));
         assertEquals(
                 List.of(
-                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, 3600 s ahead of those of most members: they do not take what it writes to"
-                                + " shared state until its clock is set right",
-                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, 90 s behind those of most members: it does not take what they write to"
-                                + " shared state until its clock is set right",
-                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, as those of most members",
+                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, 3600 s ahead of those of most members: they refuse its writes to shared state until its clock is corrected",
+                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, 90 s behind those of most members: it refuses their writes to shared state until its clock is corrected",
+                        "the clock of node 'a' shows 2026-05-28T20:26:40Z, in agreement with most members",
                         "the clock of node 'a' was 3600 s ahead and has been set back to 2026-05-28T20:26:40Z: 12 entries of shared state that it wrote"
-                                + " meanwhile are written anew, with the right times"),
+                                + " meanwhile are rewritten with correct timestamps"),
                 lines());
     }
 
@@ -79,7 +77,7 @@ class ClockLogTest {
         assertEquals(
                 List.of(
                         "node 'a' does not use 2 of the 9 entries of its state store yet: they were written ahead of this machine's clock, which"
-                                + " shows 2026-05-28T20:26:40Z, the last 90 s ahead by process 1f. They come in when the clock gets there"),
+                                + " shows 2026-05-28T20:26:40Z, the last 90 s ahead by process 1f. They become visible when the clock catches up"),
                 lines());
     }
 

@@ -36,14 +36,14 @@ final class PageHeader {
         top.open("nav", "class", "contents", "aria-label", "Contents");
         List.of(
                         "Expected",
-                        "Figures",
+                        "Metrics",
                         "Faults",
                         "News",
                         "Failures",
                         "State",
                         "Course",
-                        "Story",
-                        "All figures",
+                        "History",
+                        "All metrics",
                         "Scenario")
                 .forEach(title -> top.element("a", title, "href", "#" + id(title)));
         return top.close("nav").close("div").close("header").toString();
@@ -64,9 +64,9 @@ final class PageHeader {
             return "✕ An invariant broke";
         }
         if (!result.passed()) {
-            return "✕ Not as expected";
+            return "✕ Expectations failed";
         }
-        return result.verdicts().isEmpty() ? "✓ Ran to its end" : "✓ As expected";
+        return result.verdicts().isEmpty() ? "✓ Completed" : "✓ As expected";
     }
 
     private static void fact(Html top, String name, String value, String kind) {

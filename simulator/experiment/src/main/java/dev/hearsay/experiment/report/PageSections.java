@@ -33,7 +33,7 @@ final class PageSections {
         lines = new ScenarioLines(result);
         infections = Plots.infections(result);
         news = Plots.distributions(result, "event", "How soon members hear of an event");
-        detection = Plots.distributions(result, "detection", "How soon the end of a process is known");
+        detection = Plots.distributions(result, "detection", "How soon a crash is detected");
         state = Plots.distributions(result, "state", "How soon a write is visible");
         series = Plots.series(result);
     }
@@ -69,7 +69,7 @@ final class PageSections {
                 "Course",
                 "Over time",
                 "Sampled once a virtual second. Flags mark what the scenario did, with the numbers of the list of faults. "
-                        + "Point at a plot to see its values; a legend's entries switch lines off and on.");
+                        + "Hover over a plot to see its values. Click the legend to hide or show a line.");
         plots(series, "The run ended before its first second was over.");
         html.close("section").line();
         story();
@@ -144,7 +144,7 @@ final class PageSections {
     }
 
     private void keyFigures() {
-        section("Figures", "Key figures", "");
+        section("Metrics", "Key metrics", "");
         List<Figures.Single> key = Figures.key(result);
         if (key.isEmpty()) {
             empty("Nothing could be measured in this run.");
@@ -312,7 +312,7 @@ final class PageSections {
 
     /** Writes the watched member's story, with the scenario's actions set off in between. */
     private void story() {
-        section("Story", "The story of " + (result.watched().isEmpty() ? "one member" : result.watched()), "");
+        section("History", "The history of " + (result.watched().isEmpty() ? "one member" : result.watched()), "");
         if (result.story().isEmpty()) {
             empty(
                     result.watched().isEmpty()
@@ -340,7 +340,7 @@ final class PageSections {
     }
 
     private void allFigures() {
-        section("All figures", "All figures", "");
+        section("All metrics", "All metrics", "");
         if (result.metrics().isEmpty()) {
             empty("Nothing could be measured in this run.");
             html.close("section").line();

@@ -35,10 +35,10 @@ final class Plots {
 
     private static Map<String, String> titles() {
         Map<String, String> titles = new LinkedHashMap<>();
-        titles.put("members", "Who is there, and who is believed to be");
+        titles.put("members", "Running members, and members seen as alive");
         titles.put("suspicions", "Suspicions");
-        titles.put("bytes", "Bandwidth of a member");
-        titles.put("packets", "Packets of a member");
+        titles.put("bytes", "Bandwidth per member");
+        titles.put("packets", "Packets per member");
         titles.put("packets-lost", "Packets that were lost");
         titles.put("queue", "Updates that wait");
         titles.put("health", "Health scores");

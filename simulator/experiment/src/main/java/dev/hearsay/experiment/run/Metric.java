@@ -95,49 +95,50 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
     private static Map<String, Metric> all() {
         Map<String, Metric> all = new TreeMap<>();
         List<Metric> table = new ArrayList<>();
-        table.add(lower("agreement", Unit.SECONDS, "after the last fault, until all that run agree who is there"));
         table.add(lower(
-                "false-failures", Unit.COUNT, "members told failed while they were well, once for each who told it"));
-        table.add(lower("false-failures-well", Unit.COUNT, "the same, told by members that were well themselves"));
+                "agreement", Unit.SECONDS, "after the last fault, until all running members agree on the member list"));
+        table.add(lower(
+                "false-failures", Unit.COUNT, "failure reports about healthy members, counted once per observer"));
+        table.add(
+                lower("false-failures-well", Unit.COUNT, "the same, reported by members that were healthy themselves"));
         table.add(lower(
                 "live-failures",
                 Unit.COUNT,
-                "members told failed while they ran, once for each who told it, for whatever reason"));
-        table.add(lower("suspicions", Unit.COUNT, "suspicions that members told, once for each who told it"));
-        table.add(lower("undetected", Unit.COUNT, "members that were gone and not known failed to all in the end"));
+                "failure reports about running members, for any reason, counted once per observer"));
+        table.add(lower("suspicions", Unit.COUNT, "suspicions, counted once per observer"));
+        table.add(lower("undetected", Unit.COUNT, "stopped members whose failure was not known to all by the end"));
         table.addAll(spread(
-                "detection-first", Unit.SECONDS, "from the end of a process until the first member tells it failed"));
+                "detection-first",
+                Unit.SECONDS,
+                "from the end of a process until the first member reports it as failed"));
         table.addAll(spread(
                 "detection-all",
                 Unit.SECONDS,
-                "from the end of a process until all others that are well tell it failed"));
+                "from the end of a process until all healthy members report it as failed"));
         table.add(new Metric("events-sent", Unit.COUNT, Better.NEITHER, "user events that members fired"));
         table.add(higher(
-                "events-delivered",
-                Unit.SHARE,
-                "of all pairs of a user event and a member that ran throughout: heard"));
+                "events-delivered", Unit.SHARE, "share of user events delivered to members that ran throughout"));
         table.addAll(spread("event-member", Unit.SECONDS, "from firing a user event until a member hears it"));
         table.addAll(spread("event-all", Unit.SECONDS, "from firing a user event until the last member hears it"));
         table.add(lower("event-copies", Unit.COUNT, "copies of a user event sent, for each member and event"));
-        table.add(new Metric("state-writes", Unit.COUNT, Better.NEITHER, "writes to shared state that were taken"));
-        table.add(lower("state-refused", Unit.COUNT, "writes to shared state that a member refused for want of room"));
-        table.add(higher(
-                "state-delivered", Unit.SHARE, "of all pairs of a write and a member that ran throughout: visible"));
+        table.add(new Metric("state-writes", Unit.COUNT, Better.NEITHER, "writes to shared state that were accepted"));
+        table.add(lower("state-refused", Unit.COUNT, "writes to shared state that a member refused for lack of room"));
+        table.add(higher("state-delivered", Unit.SHARE, "share of writes delivered to members that ran throughout"));
         table.add(lower(
                 "state-versions",
                 Unit.COUNT,
-                "different contents of shared state among those that run in the end; 1 if all have the same"));
+                "distinct versions of shared state among running members at the end; 1 means converged"));
         table.addAll(spread("state-member", Unit.SECONDS, "from a write until it is visible at a member"));
         table.addAll(spread("state-all", Unit.SECONDS, "from a write until it is visible at the last member"));
         table.add(lower("packets", Unit.PER_SECOND, "packets that a member sends"));
         table.add(lower("bytes", Unit.BYTES_PER_SECOND, "UDP payload that a member sends, on average"));
-        table.add(lower("bytes-busiest", Unit.BYTES_PER_SECOND, "the same of the member that sends most"));
-        table.add(lower("bytes-peak", Unit.BYTES_PER_SECOND, "most that one member sends in one second"));
+        table.add(lower("bytes-busiest", Unit.BYTES_PER_SECOND, "the same for the busiest member"));
+        table.add(lower("bytes-peak", Unit.BYTES_PER_SECOND, "the most that one member sends in one second"));
         table.add(new Metric("packets-lost", Unit.SHARE, Better.NEITHER, "packets that the network lost"));
-        table.add(lower("queue-peak", Unit.COUNT, "most updates that wait at one member"));
+        table.add(lower("queue-peak", Unit.COUNT, "longest gossip queue of any member"));
         table.add(lower("health-peak", Unit.COUNT, "worst health score of a member (Lifeguard); 0 is healthy"));
         table.add(new Metric(
-                "inputs", Unit.COUNT, Better.NEITHER, "messages, timers and stream results that members took"));
+                "inputs", Unit.COUNT, Better.NEITHER, "messages, timers and stream results that members handled"));
         for (Metric metric : table) {
             all.put(metric.name, metric);
         }

@@ -37,7 +37,7 @@ final class Sampler {
         line("packets-mean", Unit.PER_SECOND, "packets that a member sends, on average");
         line("packets-lost", Unit.SHARE, "packets that the network lost");
         line("queue-mean", Unit.COUNT, "updates that wait at a member to be spread, on average");
-        line("queue-worst", Unit.COUNT, "updates that wait at the member where most do");
+        line("queue-worst", Unit.COUNT, "longest gossip queue of any member");
         line("health-worst", Unit.COUNT, "health score of the member that is worst off (Lifeguard); 0 is healthy");
     }
 

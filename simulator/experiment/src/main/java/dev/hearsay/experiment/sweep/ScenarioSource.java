@@ -33,11 +33,11 @@ record ScenarioSource(String name, String text) {
         }
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw new SweepException(word + " is longer than " + MAX_BYTES + " bytes: that is no scenario");
+                throw new SweepException(word + " is longer than " + MAX_BYTES + " bytes: too long for a scenario");
             }
             return new ScenarioSource(word, UnicodeText.decode(Files.readAllBytes(file)));
         } catch (CharacterCodingException e) {
-            throw new SweepException(word + " is not UTF-8, nor UTF-16: a scenario is a YAML file");
+            throw new SweepException(word + " is neither UTF-8 nor UTF-16: a scenario is a YAML file");
         } catch (IOException e) {
             throw new SweepException("cannot read " + word + ": " + e);
         }

@@ -34,7 +34,7 @@ public final class SweepFlags {
             names = "-set",
             order = 2,
             paramLabel = "PATH=VALUE",
-            description = "Puts another value into the scenario for all runs. May be repeated.")
+            description = "Overrides a value of the scenario for all runs. May be repeated.")
     private final List<String> set = new ArrayList<>();
 
     @Option(
@@ -49,15 +49,14 @@ public final class SweepFlags {
             names = "-out",
             order = 4,
             paramLabel = "DIR",
-            description =
-                    "Where the runs are kept, and in the end the results. A sweep that was interrupted goes on there.")
+            description = "Folder for the runs and the results. An interrupted sweep resumes from there.")
     private String out = "";
 
     @Option(
             names = "-metrics",
             order = 5,
             paramLabel = "NAME,...",
-            description = "What the table and the page show. Default: what matters most of what was measured.")
+            description = "Metrics for the table and the report. Default: the main ones.")
     private String metrics = "";
 
     @Option(names = "-threads", order = 6, paramLabel = "N", description = "How many runs at once. Default: all cores.")

@@ -146,7 +146,7 @@ public final class SweepTool {
             clear();
             if (begun) {
                 err.println("Interrupted: " + line.done() + " runs are kept in " + folder
-                        + ". The same command goes on from there.");
+                        + ". Repeat the command to resume.");
             }
         }
     }

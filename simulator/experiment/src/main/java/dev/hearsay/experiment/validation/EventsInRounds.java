@@ -30,7 +30,7 @@ final class EventsInRounds implements Section {
 
     @Override
     public String title() {
-        return "The same of the production code: user events";
+        return "The same for the production code: user events";
     }
 
     @Override

@@ -26,7 +26,7 @@ final class RumorsAmongMany implements Section {
 
     @Override
     public String title() {
-        return "The same of the production code: a rumor among up to a million";
+        return "The same for the production code: a rumor among up to a million";
     }
 
     @Override

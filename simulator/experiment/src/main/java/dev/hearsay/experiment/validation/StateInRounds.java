@@ -38,7 +38,7 @@ final class StateInRounds implements Section {
 
     @Override
     public String title() {
-        return "The same of the production code: shared state";
+        return "The same for the production code: shared state";
     }
 
     @Override

@@ -52,7 +52,7 @@ final class SwimLoad implements Section {
             rows.add(trials.each("load " + n, 1, seed -> row(n, periods, seed)).get(0));
         }
         return List.of(new Table(
-                "Packets of a member in a period",
+                "Packets per member in a period",
                 "published",
                 List.of("n"),
                 List.of("sent", "received", "sent by the busiest"),

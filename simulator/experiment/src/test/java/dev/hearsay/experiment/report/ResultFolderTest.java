@@ -61,9 +61,10 @@ class ResultFolderTest {
         List<String> metrics = Files.readAllLines(parent.resolve("metrics.csv"));
         assertEquals("name,value,unit,meaning", metrics.get(0));
         assertEquals(
-                "agreement,12.4,s,\"after the last fault, until all that run agree who is there\"", metrics.get(1));
+                "agreement,12.4,s,\"after the last fault, until all running members agree on the member list\"",
+                metrics.get(1));
         assertTrue(metrics.contains(
-                "events-delivered,0.99987,share,of all pairs of a user event and a member that ran throughout: heard"));
+                "events-delivered,0.99987,share,share of user events delivered to members that ran throughout"));
         assertEquals(result.metrics().size() + 1, metrics.size());
         List<String> series = Files.readAllLines(parent.resolve("series.csv"));
         assertEquals("series,unit,seconds,value", series.get(0));

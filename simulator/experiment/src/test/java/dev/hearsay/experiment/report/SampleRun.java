@@ -274,7 +274,7 @@ final class SampleRun {
                 "bytes-busiest",
                 of(
                         Unit.BYTES_PER_SECOND,
-                        "the same of the member that sends most",
+                        "the same for the busiest member",
                         t -> 2_700 + 300 * random.nextDouble() + 9_000 * storm.applyAsDouble(t)));
         series.put(
                 "queue-mean",

@@ -314,7 +314,7 @@ class ClusterConformanceTest {
         ground.await("it is gone", () -> there.map("flags", Codec.TEXT).size() == 0);
         assertEquals(1, watched.size());
         assertEquals(
-                "key '\ud800' is no text: it has half a pair of surrogates, which UTF-8 cannot say",
+                "key '\ud800' is not valid text: it has half a surrogate pair, which UTF-8 cannot encode",
                 failure(here.map("flags", Codec.TEXT).put("\ud800", "x")).getMessage());
         assertTrue(failure(here.map("m", Codec.TEXT).put("k".repeat(10_000), "x")) instanceof IllegalArgumentException);
     }
