@@ -31,13 +31,15 @@ final class Forwarding {
     private static final String REJECTED = "sent a message that the validator rejected";
 
     private final Context context;
+    private final Neighbors neighbors;
     private final Topics topics;
     private final SeenCache seen;
     private final MessageCache cache;
     private final Scores scores;
 
-    Forwarding(Context context, Topics topics, SeenCache seen, MessageCache cache, Scores scores) {
+    Forwarding(Context context, Neighbors neighbors, Topics topics, SeenCache seen, MessageCache cache, Scores scores) {
         this.context = context;
+        this.neighbors = neighbors;
         this.topics = topics;
         this.seen = seen;
         this.cache = cache;
@@ -127,11 +129,8 @@ final class Forwarding {
         scores.accepted(topic, arrival.sender);
         senders.forEach(peer -> scores.deliveredInTime(topic, peer));
         cache.add(entry, arrival.message());
-        for (Link link : topic.subscribers) {
-            if ((link.inMesh || link.peer.isDirect()) && !has(link.peer, arrival, senders)) {
-                context.out.forward(link.peer.id, arrival.id(), arrival.message());
-            }
-        }
+        forward(arrival, topic.direct, senders);
+        forward(arrival, topic.mesh, senders);
         context.out.deliver(arrival);
     }
 
@@ -210,19 +209,29 @@ final class Forwarding {
 
     private void decline(Topic topic, Arrival arrival) {
         Rpc frame = new Rpc(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(arrival.id()));
-        for (Link link : topic.subscribers) {
-            Neighbor peer = link.peer;
-            // An author that floods its message may still have our copy in its queue.
-            if ((link.inMesh || isAuthor(peer.id, arrival))
-                    && peer != arrival.sender
-                    && peer.contact.version() == Version.V1_2) {
-                context.out.send(peer.id, frame);
-            }
+        topic.mesh.forEach(link -> decline(link.peer, arrival, frame));
+        // An author that floods its message may still have our copy in its queue.
+        Bytes from = arrival.message().from();
+        Neighbor author = from == null ? null : neighbors.connected(from);
+        Link link = author == null ? null : author.links.get(topic.name);
+        if (link != null && !link.inMesh) {
+            decline(link.peer, arrival, frame);
         }
     }
 
-    private static boolean has(Neighbor peer, Arrival arrival, List<Neighbor> senders) {
-        return senders.contains(peer) || peer.declined.containsKey(arrival.id()) || isAuthor(peer.id, arrival);
+    private void decline(Neighbor peer, Arrival arrival, Rpc frame) {
+        if (peer != arrival.sender && peer.contact.version() == Version.V1_2) {
+            context.out.send(peer.id, frame);
+        }
+    }
+
+    private void forward(Arrival arrival, List<Link> links, List<Neighbor> senders) {
+        for (Link link : links) {
+            Neighbor peer = link.peer;
+            if (!senders.contains(peer) && !peer.declined.containsKey(arrival.id()) && !isAuthor(peer.id, arrival)) {
+                context.out.forward(peer.id, arrival.id(), arrival.message());
+            }
+        }
     }
 
     private static boolean isAuthor(PeerId peer, Arrival arrival) {

@@ -78,7 +78,7 @@ final class Mesh {
             sendPrune(link, BACKOFF_SECONDS, false);
         } else if (peer.score < 0) {
             refuse(link, "negative score", false);
-        } else if (link.topic.mesh.size() >= config.meshHigh && !peer.contact.outbound()) {
+        } else if (link.topic.mesh.size() >= config.meshHigh && config.prefersOutbound && !isOutbound(link)) {
             refuse(link, "the mesh is full", true);
         } else {
             add(link, "it asked");

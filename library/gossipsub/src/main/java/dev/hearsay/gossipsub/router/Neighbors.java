@@ -1,5 +1,6 @@
 package dev.hearsay.gossipsub.router;
 
+import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.PeerId;
 import java.util.Collection;
@@ -15,7 +16,7 @@ final class Neighbors {
     private static final long RETAIN_NANOS = 600 * Context.SECOND;
 
     private final Context context;
-    private final Map<PeerId, Neighbor> connected = new LinkedHashMap<>();
+    private final Map<Bytes, Neighbor> connected = new LinkedHashMap<>();
     private final Map<PeerId, Neighbor> retained = new LinkedHashMap<>();
     private final Map<String, Integer> peersAtAddress = new HashMap<>();
 
@@ -28,11 +29,16 @@ final class Neighbors {
     }
 
     @Nullable Neighbor connected(PeerId id) {
+        return connected(id.bytes());
+    }
+
+    /** Looks up an id as a message names its author: in bytes that need not be a valid id. */
+    @Nullable Neighbor connected(Bytes id) {
         return connected.get(id);
     }
 
     @Nullable Neighbor known(PeerId id) {
-        Neighbor peer = connected.get(id);
+        Neighbor peer = connected(id);
         return peer != null ? peer : retained.get(id);
     }
 
@@ -53,13 +59,13 @@ final class Neighbors {
         }
         peer.contact = contact;
         peer.connected = true;
-        connected.put(peer.id, peer);
+        connected.put(peer.id.bytes(), peer);
         countAddress(contact.ip(), 1);
         return peer;
     }
 
     void remove(Neighbor peer) {
-        connected.remove(peer.id);
+        connected.remove(peer.id.bytes());
         countAddress(peer.contact.ip(), -1);
         peer.connected = false;
         peer.disconnectedAt = context.now;

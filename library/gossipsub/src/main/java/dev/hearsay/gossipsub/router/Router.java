@@ -46,7 +46,7 @@ public final class Router {
         seen = new SeenCache(context);
         cache = new MessageCache(context);
         gossip = new Gossip(context, topics, seen, cache, scores);
-        forwarding = new Forwarding(context, topics, seen, cache, scores);
+        forwarding = new Forwarding(context, neighbors, topics, seen, cache, scores);
     }
 
     /**

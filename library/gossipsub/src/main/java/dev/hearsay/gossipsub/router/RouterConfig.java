@@ -11,6 +11,7 @@ public final class RouterConfig {
     final int meshTarget;
     final int meshHigh;
     final int outboundQuota;
+    final boolean prefersOutbound;
     final int gossipPeers;
     final double gossipShare;
     final int gossipHeartbeats;
@@ -30,6 +31,7 @@ public final class RouterConfig {
         meshHigh = seed ? 0 : builder.meshHigh;
         // The specification wants the quota below the low mark, and at most half of the target.
         outboundQuota = Math.max(0, Math.min(builder.outboundQuota, Math.min(meshLow - 1, meshTarget / 2)));
+        prefersOutbound = builder.outboundQuota > 0;
         gossipPeers = builder.gossipPeers;
         gossipShare = builder.gossipShare;
         gossipHeartbeats = builder.gossipHeartbeats;
@@ -51,6 +53,11 @@ public final class RouterConfig {
     /** Returns how often the driver must call {@link Router#heartbeat}. */
     public long heartbeatNanos() {
         return heartbeatNanos;
+    }
+
+    /** Returns the size below which a heartbeat grafts every candidate. */
+    public int meshLow() {
+        return meshLow;
     }
 
     /** Returns the size that no mesh exceeds after a heartbeat. */
@@ -98,7 +105,10 @@ public final class RouterConfig {
             return this;
         }
 
-        /** Sets D_out, the number of dialed neighbors that each mesh keeps. A small mesh lowers it. */
+        /**
+         * Sets D_out, the number of dialed neighbors that each mesh keeps. A small mesh lowers it. With 0, a full mesh
+         * also admits everybody until the next heartbeat, as in version 1.0.
+         */
         public Builder outboundQuota(int peers) {
             require(peers >= 0, "the outbound quota must be 0 or more, but is " + peers);
             outboundQuota = peers;

@@ -12,6 +12,9 @@ final class Topic {
     final List<Link> subscribers = new ArrayList<>();
     final List<Link> mesh = new ArrayList<>();
 
+    /** The subscribers that are direct peers. */
+    final List<Link> direct = new ArrayList<>();
+
     /** The subscribers that get our messages while we have not joined. */
     final List<Link> fanout = new ArrayList<>();
 

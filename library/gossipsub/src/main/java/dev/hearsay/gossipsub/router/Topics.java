@@ -119,6 +119,7 @@ final class Topics {
             link.subscribed = false;
             link.topic.subscribers.remove(link);
             link.topic.fanout.remove(link);
+            link.topic.direct.remove(link);
             if (link.isIdle()) {
                 peer.links.remove(name);
             }
@@ -157,6 +158,9 @@ final class Topics {
         Link link = peer.link(topic);
         link.subscribed = true;
         topic.subscribers.add(link);
+        if (peer.isDirect()) {
+            topic.direct.add(link);
+        }
         return link;
     }
 
@@ -167,6 +171,7 @@ final class Topics {
             topic.subscribers.forEach(link -> link.subscribed = false);
             topic.subscribers.clear();
             topic.fanout.clear();
+            topic.direct.clear();
         }
     }
 
