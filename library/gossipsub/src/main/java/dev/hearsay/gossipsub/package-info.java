@@ -1,4 +1,7 @@
-/** A peer of libp2p's GossipSub networks, over TCP. */
+/**
+ * A peer of libp2p's GossipSub networks: gossip among strangers, who share no key, know a few neighbors, validate what
+ * they pass on, and drop liars. Begin with {@link dev.hearsay.gossipsub.Peer}.
+ */
 @NullMarked
 package dev.hearsay.gossipsub;
 

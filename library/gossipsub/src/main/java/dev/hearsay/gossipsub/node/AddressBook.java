@@ -1,0 +1,95 @@
+package dev.hearsay.gossipsub.node;
+
+import dev.hearsay.gossipsub.Multiaddr;
+import dev.hearsay.gossipsub.PeerId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The peers that this one has learned of. A flood of addresses pushes out only peers that have never answered or have
+ * stopped answering. Belongs to the loop.
+ */
+final class AddressBook {
+    static final int MAX_PEERS = 256;
+    static final int MAX_ADDRESSES = 4;
+
+    /** A peer that has never answered is forgotten after this many rounds of its addresses. */
+    private static final int MAX_FAILURES = 4;
+
+    private final Map<PeerId, Target> entries = new LinkedHashMap<>();
+
+    /** Adds an address of an earlier run, which has a peer id. */
+    void restore(Multiaddr address, long now) {
+        PeerId id = address.peerId().orElseThrow();
+        Target known = entries.get(id);
+        List<Multiaddr> addresses = new ArrayList<>(known == null ? List.of() : known.addresses);
+        addresses.add(address);
+        Target entry = put(id, 0, addresses, now);
+        if (entry != null) {
+            entry.proven = true;
+        }
+    }
+
+    /** Notes a peer's addresses, unless newer ones are known. Returns null if there is no room. */
+    @Nullable Target put(PeerId id, long sequence, List<Multiaddr> addresses, long now) {
+        List<Multiaddr> kept = addresses.stream()
+                .map(address -> address.withPeerId(id))
+                .distinct()
+                .limit(MAX_ADDRESSES)
+                .toList();
+        Target known = entries.get(id);
+        if (known != null && Long.compareUnsigned(sequence, known.sequence) < 0) {
+            return known;
+        }
+        if (known != null && known.addresses.equals(kept)) {
+            known.sequence = sequence;
+            return known;
+        }
+        if (known == null && entries.size() >= MAX_PEERS && !evict()) {
+            return null;
+        }
+        Target entry = new Target(kept, now);
+        entry.sequence = sequence;
+        entries.put(id, entry);
+        return entry;
+    }
+
+    @Nullable Target get(PeerId id) {
+        return entries.get(id);
+    }
+
+    /** Forgets a peer whose dials have failed, if it has never answered. Others stay: this machine may be offline. */
+    void review(Target entry) {
+        if (!entry.proven && entry.failures >= MAX_FAILURES) {
+            entries.remove(entry.id, entry);
+        }
+    }
+
+    List<Target> all() {
+        return new ArrayList<>(entries.values());
+    }
+
+    int size() {
+        return entries.size();
+    }
+
+    /** Returns the addresses that are worth saving. */
+    List<Multiaddr> proven() {
+        return entries.values().stream()
+                .filter(entry -> entry.proven)
+                .flatMap(entry -> entry.addresses.stream())
+                .toList();
+    }
+
+    private boolean evict() {
+        for (Target entry : entries.values()) {
+            if (!entry.proven || entry.failures >= MAX_FAILURES) {
+                return entries.remove(entry.id, entry);
+            }
+        }
+        return false;
+    }
+}

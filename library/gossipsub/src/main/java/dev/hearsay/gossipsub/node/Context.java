@@ -1,0 +1,45 @@
+package dev.hearsay.gossipsub.node;
+
+import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.router.Router;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+
+/** What the parts of one peer share. The router and the counters belong to the loop. */
+final class Context {
+    final Host host;
+    final Router router;
+    final HostSettings settings;
+    final PeerId self;
+    final Executor workers;
+    final Futures futures;
+    final Backpressure backpressure;
+
+    long published;
+    long publishesFailed;
+    long delivered;
+
+    Context(Host host, Router router, HostSettings settings) {
+        this.host = host;
+        this.router = router;
+        this.settings = settings;
+        self = settings.identity().peerId();
+        workers = task -> {
+            try {
+                host.workers().execute(task);
+            } catch (RejectedExecutionException e) {
+                // The peer is closing, which fails whatever waits for this task.
+            }
+        };
+        futures = new Futures(host, workers);
+        backpressure = new Backpressure(host);
+    }
+
+    /** Throws if the application's bytes exceed the limit. */
+    void checkSize(String what, int bytes) {
+        if (bytes > settings.maxMessageBytes()) {
+            throw new IllegalArgumentException("the " + what + " has " + bytes + " bytes, and the limit is "
+                    + settings.maxMessageBytes() + "; raise maxMessageBytes on all peers, or send it in parts");
+        }
+    }
+}

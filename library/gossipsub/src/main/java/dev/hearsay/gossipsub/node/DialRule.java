@@ -1,0 +1,68 @@
+package dev.hearsay.gossipsub.node;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.membership.AllowList;
+import dev.hearsay.gossipsub.Multiaddr;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides which learned addresses may be dialed. Without it, a stranger could aim this peer at the machine's own ports,
+ * at its private network, or at a cloud's metadata service. Belongs to the loop.
+ */
+final class DialRule {
+    /** From near to far. */
+    private enum Scope {
+        LOOPBACK,
+        PRIVATE,
+        PUBLIC
+    }
+
+    private final @Nullable AllowList allowed;
+    private final boolean none;
+    private final Set<Scope> seedScopes = EnumSet.noneOf(Scope.class);
+
+    /** Takes the user's networks, or null if the seeds' kinds of address decide. */
+    DialRule(@Nullable List<String> networks) {
+        none = networks != null && networks.isEmpty();
+        allowed = networks == null || none ? null : AllowList.of(networks);
+    }
+
+    /** Notes the IP address at which one of the user's seeds has answered. */
+    void reachedSeed(Multiaddr remote) {
+        seedScopes.add(scope(remote));
+    }
+
+    /** Returns whether an address that the peer at {@code source} has named may be dialed. */
+    boolean allows(Multiaddr address, Multiaddr source) {
+        return allowsSaved(address)
+                && scope(address).compareTo(scope(source)) >= 0
+                && (allowed != null || seedScopes.contains(scope(address)));
+    }
+
+    /** Returns whether an address of the user's address book may be dialed. */
+    boolean allowsSaved(Multiaddr address) {
+        // A name can resolve to anything.
+        if (none || address.isName() || !address.isDialable()) {
+            return false;
+        }
+        try {
+            return allowed == null
+                    || allowed.contains(
+                            Address.of(InetAddress.getByName(address.host()).getAddress(), address.port()));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
+    private static Scope scope(Multiaddr address) {
+        if (address.isLoopback()) {
+            return Scope.LOOPBACK;
+        }
+        return address.isPrivate() ? Scope.PRIVATE : Scope.PUBLIC;
+    }
+}

@@ -1,0 +1,243 @@
+package dev.hearsay.gossipsub.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.gossipsub.DropReason;
+import dev.hearsay.gossipsub.Explanation;
+import dev.hearsay.gossipsub.MessageId;
+import dev.hearsay.gossipsub.Multiaddr;
+import dev.hearsay.gossipsub.Peer;
+import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.PeerInfo;
+import dev.hearsay.gossipsub.PeerTopic;
+import dev.hearsay.gossipsub.router.Arrival;
+import dev.hearsay.gossipsub.router.Router;
+import dev.hearsay.gossipsub.router.RouterOutbox;
+import dev.hearsay.gossipsub.router.Rpc;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The {@link Peer} under both drivers. It hands the application's calls to the loop, and the router's output to the
+ * host and the topics. {@link Neighbors} takes the host's events.
+ */
+final class PeerNode implements Peer {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerNode.class);
+
+    /** A changed address book is saved after this many heartbeats, and at the end. */
+    private static final int SAVE_HEARTBEATS = 10;
+
+    private final Host host;
+    private final NodeSettings settings;
+    private final Router router;
+    private final Context context;
+    private final Neighbors neighbors;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private List<Multiaddr> saved;
+    private long heartbeats;
+
+    PeerNode(Host host, NodeSettings settings) {
+        this.host = host;
+        this.settings = settings;
+        router = new Router(settings.host().identity().peerId(), settings.router(), host.randomSeed(), new Outbox());
+        context = new Context(host, router, settings.host());
+        neighbors = new Neighbors(context, settings);
+        saved = neighbors.discovery.book.proven();
+    }
+
+    void start() {
+        host.start(neighbors);
+        host.execute(this::heartbeat);
+    }
+
+    @Override
+    public PeerId id() {
+        return context.self;
+    }
+
+    @Override
+    public List<Multiaddr> addresses() {
+        return host.addresses().stream()
+                .map(address -> address.withPeerId(id()))
+                .toList();
+    }
+
+    @Override
+    public PeerTopic.Builder topic(String name) {
+        if (settings.actsAsSeed()) {
+            throw new IllegalStateException("a seed joins no topics; start another peer for '" + name + "'");
+        }
+        return new TopicRules(name, neighbors.topics::join);
+    }
+
+    @Override
+    public CompletableFuture<PeerId> connect(Multiaddr address) {
+        requireNonNull(address, "address is null");
+        CompletableFuture<PeerId> result = context.futures.make();
+        Reply<PeerId> reply = context.futures.reply(result, id -> id, () -> "cannot connect to " + address);
+        host.execute(() -> host.dial(address, reply));
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Duration> ping(PeerId neighbor) {
+        requireNonNull(neighbor, "neighbor is null");
+        CompletableFuture<Duration> result = context.futures.make();
+        Reply<Long> reply = context.futures.reply(result, Duration::ofNanos, () -> "cannot ping " + neighbor);
+        host.execute(() -> host.ping(neighbor, reply));
+        return result;
+    }
+
+    @Override
+    public void serve(String protocol, Handler handler) {
+        neighbors.requests.serve(protocol, handler);
+    }
+
+    @Override
+    public CompletableFuture<byte[]> request(PeerId neighbor, String protocol, byte[] body, Duration timeout) {
+        return neighbors.requests.request(neighbor, protocol, body, timeout);
+    }
+
+    @Override
+    public void report(PeerId neighbor, String reason) {
+        requireNonNull(neighbor, "neighbor is null");
+        requireNonNull(reason, "reason is null");
+        host.execute(() -> router.report(host.now(), neighbor, reason));
+    }
+
+    @Override
+    public Explanation explain(PeerId neighbor) {
+        requireNonNull(neighbor, "neighbor is null");
+        return context.futures.read(() -> router.explain(host.now(), neighbor));
+    }
+
+    @Override
+    public List<PeerInfo> peers() {
+        return context.futures.read(neighbors::infos);
+    }
+
+    @Override
+    public Map<String, Long> stats() {
+        return context.futures.read(this::count);
+    }
+
+    @Override
+    public void close() {
+        if (closed.compareAndSet(false, true)) {
+            neighbors.topics.stop();
+            host.close();
+            neighbors.clear();
+            context.futures.close();
+            AddressFile file = settings.file();
+            if (file != null && bookChanged()) {
+                file.save(Long.MAX_VALUE, saved);
+            }
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "peer " + id();
+    }
+
+    private void heartbeat() {
+        if (closed.get()) {
+            return;
+        }
+        host.schedule(settings.router().heartbeatNanos(), this::heartbeat);
+        router.heartbeat(host.now());
+        neighbors.topics.flush();
+        neighbors.discovery.tick();
+        AddressFile file = settings.file();
+        long revision = ++heartbeats;
+        if (file != null && revision % SAVE_HEARTBEATS == 0 && bookChanged()) {
+            List<Multiaddr> addresses = saved;
+            context.workers.execute(() -> file.save(revision, addresses));
+        }
+    }
+
+    private boolean bookChanged() {
+        List<Multiaddr> before = saved;
+        saved = neighbors.discovery.book.proven();
+        return !saved.equals(before);
+    }
+
+    private Map<String, Long> count() {
+        Map<String, Long> stats = new TreeMap<>();
+        for (DropReason reason : DropReason.values()) {
+            stats.put("dropped_" + reason.name().toLowerCase(Locale.ROOT), router.dropped(reason));
+        }
+        long mesh = 0;
+        long validating = 0;
+        for (NodeTopic topic : neighbors.topics.active()) {
+            mesh += router.mesh(topic.name()).size();
+            validating += topic.validation.size();
+        }
+        stats.put("neighbors", (long) neighbors.size());
+        stats.put("mesh_links", mesh);
+        stats.put("validating", validating);
+        stats.put("known_peers", (long) neighbors.discovery.book.size());
+        stats.put("dials", neighbors.discovery.dials);
+        stats.put("dials_failed", neighbors.discovery.dialsFailed);
+        stats.put("published", context.published);
+        stats.put("publishes_failed", context.publishesFailed);
+        stats.put("delivered", context.delivered);
+        return Collections.unmodifiableMap(stats);
+    }
+
+    private final class Outbox implements RouterOutbox {
+        @Override
+        public void send(PeerId to, Rpc control) {
+            if (!host.send(to, control)) {
+                router.count(DropReason.SEND_QUEUE_FULL);
+            }
+        }
+
+        @Override
+        public void forward(PeerId to, MessageId id, Rpc.Message message) {
+            neighbors.topics.forward(to, id, message);
+        }
+
+        @Override
+        public void cancel(PeerId to, MessageId id) {
+            host.cancel(to, id);
+        }
+
+        @Override
+        public void verify(Arrival arrival) {
+            neighbors.topics.verify(arrival);
+        }
+
+        @Override
+        public void validate(Arrival arrival) {
+            neighbors.topics.validate(arrival);
+        }
+
+        @Override
+        public void deliver(Arrival arrival) {
+            neighbors.topics.deliver(arrival);
+        }
+
+        @Override
+        public void offered(PeerId from, String topic, List<Rpc.PeerInfo> peers) {
+            neighbors.discovery.offered(from, peers);
+        }
+
+        @Override
+        public void decided(PeerId peer, Explanation.Action action, @Nullable String topic, String reason) {
+            if (action == Explanation.Action.GRAYLISTED) {
+                LOG.info("Graylisted {}: {}", peer, reason);
+                neighbors.graylisted(peer);
+            }
+        }
+    }
+}

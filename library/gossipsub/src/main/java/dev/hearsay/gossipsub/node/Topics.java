@@ -1,0 +1,127 @@
+package dev.hearsay.gossipsub.node;
+
+import dev.hearsay.gossipsub.DropReason;
+import dev.hearsay.gossipsub.MessageId;
+import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.router.Arrival;
+import dev.hearsay.gossipsub.router.Rpc;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** The topics of a peer. Passes the router's messages to the topic that they belong to. */
+final class Topics {
+    final Signing signing;
+
+    /** Says why there may be no subscriber. */
+    final Supplier<String> diagnosis;
+
+    private final Context context;
+
+    /** Guarded by this. */
+    private final Map<String, NodeTopic> joined = new LinkedHashMap<>();
+
+    private boolean closed;
+
+    /** The topics that the router knows. These and the methods below {@link #stop} belong to the loop. */
+    private final Map<String, NodeTopic> active = new LinkedHashMap<>();
+
+    /** Whose RPC the router is reading. */
+    private PeerId sender;
+
+    Topics(Context context, Signing signing, Supplier<String> diagnosis) {
+        this.context = context;
+        this.signing = signing;
+        this.diagnosis = diagnosis;
+        sender = context.self;
+    }
+
+    synchronized NodeTopic join(TopicRules rules) {
+        if (closed) {
+            throw new IllegalStateException(Futures.CLOSED);
+        }
+        if (joined.containsKey(rules.name)) {
+            throw new IllegalStateException("topic '" + rules.name + "' is joined already; keep its PeerTopic");
+        }
+        NodeTopic topic = new NodeTopic(context, this, rules);
+        joined.put(rules.name, topic);
+        return topic;
+    }
+
+    synchronized void remove(NodeTopic topic) {
+        if (joined.remove(topic.name(), topic)) {
+            context.host.execute(() -> {
+                topic.validation.close();
+                topic.publisher.close();
+                if (active.remove(topic.name(), topic)) {
+                    context.router.leave(context.host.now(), topic.name());
+                }
+            });
+        }
+    }
+
+    /** Refuses further topics and silences the listeners, because the peer is closing. */
+    synchronized void stop() {
+        closed = true;
+        joined.values().forEach(NodeTopic::stop);
+    }
+
+    /** Subscribes to the topic in the network, unless that has been done. */
+    void activate(NodeTopic topic) {
+        if (active.putIfAbsent(topic.name(), topic) == null) {
+            context.router.join(
+                    context.host.now(), topic.name(), message -> topic.idOf(message, sender), topic.perSecond);
+        }
+    }
+
+    Collection<NodeTopic> active() {
+        return active.values();
+    }
+
+    void received(PeerId from, Rpc rpc) {
+        sender = from;
+        context.router.onRpc(context.host.now(), from, rpc);
+        if (!rpc.subscriptions().isEmpty()) {
+            flush();
+        }
+    }
+
+    /** Lets waiting messages try again. */
+    void flush() {
+        active.values().forEach(topic -> topic.publisher.flush());
+    }
+
+    void forward(PeerId to, MessageId id, Rpc.Message message) {
+        NodeTopic topic = active.get(message.topic());
+        if ((topic == null || !topic.publisher.takes(to)) && !context.host.send(to, id, message, null)) {
+            context.router.count(DropReason.SEND_QUEUE_FULL);
+        }
+    }
+
+    void verify(Arrival arrival) {
+        NodeTopic topic = active.get(arrival.message().topic());
+        if (topic == null) {
+            context.router.onDropped(context.host.now(), arrival, DropReason.IGNORED);
+        } else {
+            signing.verify(arrival, topic.signed);
+        }
+    }
+
+    void validate(Arrival arrival) {
+        NodeTopic topic = active.get(arrival.message().topic());
+        // The topic may have been closed, or joined again with another rule, while the signature was checked.
+        if (topic == null || topic.signed != (arrival.message().signature() != null)) {
+            context.router.onDropped(context.host.now(), arrival, DropReason.IGNORED);
+        } else {
+            topic.validate(arrival);
+        }
+    }
+
+    void deliver(Arrival arrival) {
+        NodeTopic topic = active.get(arrival.message().topic());
+        if (topic != null) {
+            topic.deliver(topic.view(arrival));
+        }
+    }
+}
