@@ -1,0 +1,8 @@
+/**
+ * Runs an application's GossipSub peers in virtual time, beside ready-made liars. Begin with
+ * {@link dev.hearsay.gossipsub.testing.SimulatedPeers}.
+ */
+@NullMarked
+package dev.hearsay.gossipsub.testing;
+
+import org.jspecify.annotations.NullMarked;

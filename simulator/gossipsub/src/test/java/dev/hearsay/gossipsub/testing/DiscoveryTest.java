@@ -1,0 +1,147 @@
+package dev.hearsay.gossipsub.testing;
+
+import static dev.hearsay.gossipsub.testing.PeerSuite.address;
+import static dev.hearsay.gossipsub.testing.PeerSuite.subscribe;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.gossipsub.Identity;
+import dev.hearsay.gossipsub.MessageIds;
+import dev.hearsay.gossipsub.Peer;
+import dev.hearsay.gossipsub.PeerMessage;
+import dev.hearsay.gossipsub.PeerTopic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whom a peer dials, and when. All addresses are those of the virtual network. */
+class DiscoveryTest {
+    private static final String ANY = "/ip4/0.0.0.0/tcp/4001";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    private final SimulatedPeers network = SimulatedPeers.withSeed(Long.getLong("hearsay.seed", 3));
+
+    @ParameterizedTest
+    @CsvSource({
+        // seed, what it offers, what the user allows, whether that is dialed
+        "/ip4/127.0.0.1, /ip4/127.0.0.2, , true",
+        "/ip4/127.0.0.1, /ip4/10.9.9.9, , false",
+        "/ip4/127.0.0.1, /ip4/44.0.0.2, , false",
+        "/ip4/127.0.0.1, /ip4/44.0.0.2, 44.0.0.0/8, true",
+        "/ip4/10.8.8.8, /ip4/192.168.0.1, , true",
+        "/ip4/10.8.8.8, /ip4/192.168.0.1, 10.0.0.0/8, false",
+        "/ip4/10.8.8.8, /ip4/10.9.9.9, none, false",
+        "/ip4/10.8.8.8, /ip4/127.0.0.1, 0.0.0.0/0, false",
+        "/ip4/10.8.8.8, /ip4/169.254.0.1, 0.0.0.0/0, false",
+        "/ip4/10.8.8.8, /dns4/localhost, 0.0.0.0/0, false",
+        "/ip4/44.0.0.1, /ip4/44.0.0.2, , true",
+        "/ip4/44.0.0.1, /ip4/10.9.9.9, 0.0.0.0/0, false",
+        "/ip4/44.0.0.1, /ip6/::ffff:10.9.9.9, , false",
+        "/ip4/44.0.0.1, /ip6/::1, ::/0, false"
+    })
+    void onlyAllowedAddressesAreDialed(String seedHost, String offered, String allowed, boolean dialed) {
+        Peer seed = network.peer().listen(seedHost + "/tcp/1").actAsSeed().start();
+        subscribe(network.peer()
+                .listen(ANY)
+                .announce(offered + "/tcp/2")
+                .seed(address(seed))
+                .start()
+                .topic("t")
+                .join());
+        Peer.Builder builder = network.peer().seed(address(seed));
+        if (allowed != null) {
+            builder.allow(allowed.equals("none") ? new String[0] : new String[] {allowed});
+        }
+        Peer peer = builder.start();
+        subscribe(peer.topic("t").join());
+
+        network.run(Duration.ofSeconds(5));
+
+        assertEquals(dialed, peer.stats().get("dials") > 1);
+        assertEquals(!dialed, peer.stats().get("dropped_address_not_allowed") > 0);
+    }
+
+    @Test
+    void aSeedThatIsDownIsRedialedEverMoreRarelyAndNamedInFailures() {
+        Peer peer = network.peer().seed("/ip4/10.9.9.9/tcp/1").start();
+        PeerTopic topic = peer.topic("t").join();
+        String failure = assertThrows(CompletionException.class, () -> network.await(topic.publish("x"), MINUTE))
+                .getMessage();
+        assertTrue(failure.endsWith("0 neighbors; /ip4/10.9.9.9/tcp/1: connection refused"), failure);
+
+        network.run(Duration.ofMinutes(10));
+        long dials = peer.stats().get("dials");
+        assertTrue(dials >= 15 && dials <= 30, dials + " dials");
+
+        network.peer().listen("/ip4/10.9.9.9/tcp/1").start();
+        network.await(() -> peer.peers().size() == 1, MINUTE.plusSeconds(2));
+    }
+
+    @Test
+    void aSeedThatReturnsWithAnotherKeyIsStillTheSeed() {
+        Peer first = network.peer().listen("/ip4/10.9.9.9/tcp/1").actAsSeed().start();
+        Peer alice = network.peer().listen(ANY).seed("/ip4/10.9.9.9/tcp/1").start();
+        PeerTopic topic = alice.topic("t").publishTimeout(MINUTE).join();
+        subscribe(topic);
+        network.run(MINUTE);
+        first.close();
+        network.peer().listen("/ip4/10.9.9.9/tcp/1").actAsSeed().start();
+        // Bob dials nobody, so Alice must take his address from the new seed.
+        subscribe(network.peer()
+                .listen(ANY)
+                .seed("/ip4/10.9.9.9/tcp/1")
+                .allow()
+                .start()
+                .topic("t")
+                .join());
+
+        network.await(topic.publish("x"), MINUTE);
+    }
+
+    @Test
+    void aDirectPeerIsRedialedAndOutlastsReports() {
+        Identity key = Identity.fromSeed(new byte[32]);
+        Peer peer =
+                network.peer().direct("/ip4/10.9.9.9/tcp/1/p2p/" + key.peerId()).start();
+        List<PeerMessage> heard = subscribe(peer.topic("t").join());
+        for (int run = 1; run <= 2; run++) {
+            Peer friend =
+                    network.peer().identity(key).listen("/ip4/10.9.9.9/tcp/1").start();
+            for (int i = 0; i < 10; i++) {
+                peer.report(friend.id(), "a test");
+            }
+            network.await(friend.topic("t").join().publish("x"), MINUTE);
+            int wanted = run;
+            network.await(() -> heard.size() == wanted, MINUTE);
+            friend.close();
+            network.run(Duration.ofSeconds(1));
+        }
+    }
+
+    @Test
+    void aSmallSeedServesMorePeersThanItHolds() {
+        Peer seed = network.peer().listen(ANY).actAsSeed().maxConnections(12).start();
+        List<List<PeerMessage>> heard = new ArrayList<>();
+        List<Peer> peers = new ArrayList<>();
+        PeerTopic last = null;
+        for (int i = 0; i < 25; i++) {
+            peers.add(network.peer().listen(ANY).seed(address(seed)).start());
+            last = peers.get(i).topic("t").unsigned(MessageIds.SHA_256).join();
+            heard.add(subscribe(last));
+            network.run(Duration.ofMillis(500));
+        }
+        network.run(Duration.ofSeconds(3));
+        seed.close();
+
+        network.await(last.publish("x"), MINUTE);
+
+        network.await(() -> heard.stream().allMatch(each -> each.size() == 1), Duration.ofSeconds(5));
+        peers.forEach(peer ->
+                assertTrue(peer.peers().stream().filter(each -> each.outbound()).count() <= 16));
+    }
+}

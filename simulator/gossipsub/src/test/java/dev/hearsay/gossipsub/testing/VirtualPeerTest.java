@@ -1,0 +1,67 @@
+package dev.hearsay.gossipsub.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.gossipsub.MessageIds;
+import dev.hearsay.gossipsub.Peer;
+import dev.hearsay.gossipsub.PeerTopic;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+class VirtualPeerTest extends PeerSuite {
+    private final SimulatedPeers network = SimulatedPeers.withSeed(Long.getLong("hearsay.seed", 1));
+
+    @Override
+    Peer.Builder builder() {
+        return network.peer();
+    }
+
+    @Override
+    void await(BooleanSupplier condition) {
+        network.await(condition, Duration.ofSeconds(30));
+    }
+
+    @Test
+    void equalSeedsGiveEqualRuns() {
+        assertEquals(trace(5), trace(5));
+        assertNotEquals(trace(5), trace(6));
+    }
+
+    @Test
+    void blockingIsRefused() {
+        PeerTopic news = listener().topic("news").join();
+        assertThrows(IllegalStateException.class, news.publish("x")::join);
+    }
+
+    @Test
+    void aPublisherThatNeverWaitsIsRefusedAtTheBound() {
+        PeerTopic topic = listener().topic("t").unsigned(MessageIds.SHA_256).join();
+        for (int i = 0; i < 16_384; i++) {
+            var unused = topic.publish("" + i);
+        }
+        assertTrue(failure(topic.publish("more")).contains("too many messages are waiting"));
+        network.run(Duration.ofSeconds(11));
+        assertTrue(failure(topic.publish("later")).contains("none subscribes"));
+    }
+
+    private static List<String> trace(long seed) {
+        SimulatedPeers network = SimulatedPeers.withSeed(seed);
+        String first =
+                address(network.peer().listen("/ip4/0.0.0.0/tcp/1").actAsSeed().start());
+        List<String> trace = new ArrayList<>();
+        for (int i = 0; i < 6; i++) {
+            Peer peer = network.peer().listen("/ip4/0.0.0.0/tcp/1").seed(first).start();
+            PeerTopic topic = peer.topic("t").join();
+            topic.subscribe(message -> trace.add(network.now() + " " + peer + " " + message));
+            var unused = topic.publish("x");
+        }
+        network.await(() -> trace.size() >= 12, Duration.ofSeconds(10));
+        return trace;
+    }
+}
