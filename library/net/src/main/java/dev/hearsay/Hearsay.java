@@ -23,6 +23,7 @@ import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.node.join.Seed;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
@@ -162,6 +163,19 @@ public final class Hearsay {
         }
 
         /**
+         * The members that vote on {@linkplain dev.hearsay.api.lease.Lease leases}: usually three or five, with names
+         * that outlast restarts. Give the same names to the voters and to every member that takes leases. While two
+         * members name different voters, no lease is granted or renewed. One string may have several names, with commas
+         * between them. The setting takes 8 bytes from the {@linkplain #tag tags}. Default: none, and so no leases.
+         *
+         * @throws IllegalArgumentException if a name is repeated, or there are more than nine
+         */
+        public Builder voters(String... names) {
+            settings.voters = Voters.parse(Arrays.asList(requireNonNull(names, "names is null")));
+            return this;
+        }
+
+        /**
          * Adds a tag, or replaces the one with this key. All tags together have at most 512 bytes when encoded. The
          * node needs 5 of them to announce its {@linkplain dev.hearsay.wire.Capability capabilities}.
          */
@@ -186,6 +200,7 @@ public final class Hearsay {
          *   <li>{@code HEARSAY_NAME}: {@link #name}
          *   <li>{@code HEARSAY_ADVERTISE}: {@link #advertise}, as {@code host} or {@code host:port}
          *   <li>{@code HEARSAY_SEEDS}: {@link #seeds}, separated by commas
+         *   <li>{@code HEARSAY_VOTERS}: {@link #voters}, separated by commas
          *   <li>{@code HEARSAY_LABEL}: the {@linkplain WireConfig.Builder#label label}
          *   <li>{@code HEARSAY_ENCRYPT}: {@link #encrypt}
          *   <li>{@code HEARSAY_TAGS_ZONE}: the {@link #tag} {@code zone}, and likewise for other tags
@@ -222,6 +237,7 @@ public final class Hearsay {
                             .map(String::strip)
                             .filter(seed -> !seed.isEmpty())
                             .toArray(String[]::new));
+                case VOTERS -> voters(value);
                 case LABEL -> wire(settings.wire.toBuilder().label(value).build());
                 case ENCRYPT -> encrypt(value);
                 case TAGS -> tag(variable.tag(), value);
@@ -445,7 +461,7 @@ public final class Hearsay {
                         + ": must not be set for a node that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            node.meta = Tags.encode(tags, Capability.ours(node.config, node.state));
+            node.meta = node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state)));
             return begin(NetCluster.start(node));
         }
 
@@ -464,6 +480,10 @@ public final class Hearsay {
             if (settings.stateStore != null) {
                 throw new IllegalArgumentException("stateStore is " + settings.stateStore
                         + ": must not be set on bare memberlist, which shares no state");
+            }
+            if (!settings.voters.names().isEmpty()) {
+                throw new IllegalArgumentException("voters are " + settings.voters.names()
+                        + ": must be empty on bare memberlist, which has no leases");
             }
             NodeSettings node = settings(Versions.MEMBERLIST);
             node.wire = node.wire.toBuilder().serf(false).build();

@@ -30,6 +30,7 @@ final class NodeStart {
         Hearsay.Builder builder = Hearsay.builder()
                 .bind(bind.host(), bind.port())
                 .tags(settings.tags())
+                .voters(settings.<String>list(Setting.VOTERS).toArray(new String[0]))
                 .config(settings.config())
                 .serf(settings.serf())
                 .wire(settings.wire())

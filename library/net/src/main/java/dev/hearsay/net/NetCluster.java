@@ -77,6 +77,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.serf,
                 settings.state,
                 settings.messages,
+                settings.voters,
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),

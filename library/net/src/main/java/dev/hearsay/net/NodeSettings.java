@@ -10,6 +10,7 @@ import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
 import java.util.concurrent.Executor;
@@ -57,6 +58,7 @@ public final class NodeSettings implements Cloneable {
     public boolean rejoinAfterLeave;
     public boolean scriptChecks;
     public MessageConfig messages = MessageConfig.DEFAULTS;
+    public Voters voters = Voters.NONE;
 
     /** For callbacks; null: the runtime's. */
     public @Nullable Executor executor;

@@ -4,6 +4,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureList {
     private FeatureList() {}
 
-    /** Lists the features, and starts none. The other parameters are what single features need beyond the context. */
+    /** Lists the features, and starts none but the leases of a member that names voters. The other parameters are what single features need beyond the context. */
     static Features of(
             FeatureContext node,
             Connection.Dialer dialer,
@@ -41,6 +42,10 @@ final class FeatureList {
                 .startsOnFact();
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
+        all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        if (!node.setup().voters().names().isEmpty()) {
+            all.get(NodeLeases.class);
+        }
         return all;
     }
 

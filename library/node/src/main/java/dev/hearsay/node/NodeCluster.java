@@ -51,7 +51,6 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.node.topic.NodeTopics;
-import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
@@ -209,7 +208,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public CompletableFuture<Void> tags(Map<String, String> tags) {
-        return updateMeta(Tags.encode(checkTags(tags), Capability.ours(setup.config(), setup.state())));
+        return updateMeta(setup.meta(checkTags(tags)));
     }
 
     @Override
@@ -222,7 +221,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
                 removed.forEach(tags::remove);
                 tags.putAll(added);
-                node.updateMeta(Tags.encode(tags, Capability.ours(setup.config(), setup.state())), now, out);
+                node.updateMeta(setup.meta(tags), now, out);
             });
             if (changed) {
                 driver.publish();

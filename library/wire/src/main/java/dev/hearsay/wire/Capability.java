@@ -33,7 +33,10 @@ public enum Capability {
     COMPACT_ACKS("compact-acks"),
 
     /** It accepts links, which carry requests and topics. */
-    LINKS("links");
+    LINKS("links"),
+
+    /** It votes on claims, and on leases if it is a voter. */
+    LEASES("leases");
 
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS)));

@@ -16,7 +16,8 @@ import java.util.Set;
  *
  * <p>There may be several such records. One of version 1 is a set of {@linkplain Capability capabilities}: a bit each,
  * the first byte and its lowest bit first; bits that mean nothing here are ignored. One of version 2 says that the
- * member stops and within how many seconds it will be back: 2 bytes, the highest first. A record of another version, or
+ * member stops and within how many seconds it will be back: 2 bytes, the highest first. One of version 3
+ * has a digest of the voters that the member names: 4 bytes. A record of another version, or
  * length, is skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded
  * one node at a time.
  *
@@ -36,6 +37,8 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int VERSION = 1;
     private static final int RESTART_VERSION = 2;
     private static final int RESTART_BYTES = 2;
+    private static final int VOTERS_VERSION = 3;
+    private static final int VOTERS_BYTES = 4;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -67,7 +70,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                 read(meta, body, end, found);
             } else if (version == RESTART_VERSION && end - body == RESTART_BYTES) {
                 restart = Math.min(u16(meta, body), MAX_RESTART_SECONDS);
-            } else {
+            } else if (version != VOTERS_VERSION || end - body != VOTERS_BYTES) {
                 skipped++;
             }
             at = end;
@@ -82,20 +85,46 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
      * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
      */
     public static Bytes announceRestart(Bytes meta, int seconds) {
-        int size = meta.length() + HEADER + RESTART_BYTES;
+        return append(meta, "the announcement of a restart", RESTART_VERSION, RESTART_BYTES, seconds);
+    }
+
+    /**
+     * Returns the metadata with a digest of the voters that the member names.
+     *
+     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
+     */
+    public static Bytes announceVoters(Bytes meta, int digest) {
+        return append(meta, "the digest of the voters", VOTERS_VERSION, VOTERS_BYTES, digest);
+    }
+
+    /** Returns the digest of the voters that a member names, or 0 if it names none. Never throws. */
+    public static int voters(Bytes meta) {
+        int at = Tags.end(meta);
+        while (at + HEADER + VOTERS_BYTES <= meta.length() && u16(meta, at) == MAGIC) {
+            if (u8(meta, at + 2) == VOTERS_VERSION && u8(meta, at + 3) == VOTERS_BYTES) {
+                return u16(meta, at + HEADER) << 16 | u16(meta, at + HEADER + 2);
+            }
+            at += HEADER + u8(meta, at + 3);
+        }
+        return 0;
+    }
+
+    private static Bytes append(Bytes meta, String what, int version, int length, int value) {
+        int size = meta.length() + HEADER + length;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags and capabilities take " + meta.length()
-                    + " bytes encoded, and the announcement of a restart " + (size - meta.length())
-                    + ": must be at most " + Limits.META_BYTES + " (memberlist's limit for metadata)");
+                    + " bytes encoded, and " + what + " " + (size - meta.length()) + ": must be at most "
+                    + Limits.META_BYTES + " (memberlist's limit for metadata)");
         }
         byte[] marked = Arrays.copyOf(meta.toArray(), size);
         RawWriter out = new RawWriter(marked, meta.length());
         out.octet(MAGIC >> 8);
         out.octet(MAGIC);
-        out.octet(RESTART_VERSION);
-        out.octet(RESTART_BYTES);
-        out.octet(seconds >> 8);
-        out.octet(seconds);
+        out.octet(version);
+        out.octet(length);
+        for (int i = length - 1; i >= 0; i--) {
+            out.octet(value >> (Byte.SIZE * i));
+        }
         return Bytes.adopt(marked);
     }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class TrailerTest {
     private static final Set<Capability> ALL = EnumSet.allOf(Capability.class);
     private static final String WEB = "ff81a4726f6c65a3776562";
-    private static final String FRAMES = "485301017f";
+    private static final String FRAMES = "48530101ff";
 
     @Test
     void the_capabilities_are_these_bytes_behind_the_tags() {
@@ -44,7 +44,7 @@ class TrailerTest {
     @Test
     void longer_sets_and_bits_without_a_meaning_here_are_ignored() {
         assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "ffffffff"));
-        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "8001"));
+        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0081"));
         assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530100"));
     }
 
@@ -95,6 +95,16 @@ class TrailerTest {
         assertEquals(new Trailer(ALL, 0, 3600), decode(WEB + FRAMES + "48530202ffff"), "no longer than an hour");
         assertEquals(
                 new Trailer(ALL, 1), decode(WEB + FRAMES + "48530203012c00"), "another length is another version's");
+    }
+
+    @Test
+    void a_member_that_names_voters_announces_their_digest() {
+        Bytes names = Trailer.announceVoters(bytes(WEB + FRAMES), 0xCAFE0102);
+        assertEquals(WEB + FRAMES + "48530304cafe0102", names.toString());
+        assertEquals(0xCAFE0102, Trailer.voters(Trailer.announceRestart(names, 1)));
+        assertEquals(new Trailer(ALL, 0), Trailer.decode(names));
+        assertEquals(0, Trailer.voters(bytes(WEB + FRAMES)));
+        assertEquals(0, Trailer.voters(bytes(WEB + FRAMES + "48530304cafe01")));
     }
 
     @Test

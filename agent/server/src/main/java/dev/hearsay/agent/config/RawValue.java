@@ -3,6 +3,7 @@ package dev.hearsay.agent.config;
 import dev.hearsay.agent.ValueParser;
 import dev.hearsay.core.membership.AllowList;
 import dev.hearsay.net.host.EnvironmentVariable;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.HostPort;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ record RawValue(
             case NAME -> Setting.NODE;
             case ADVERTISE -> Setting.ADVERTISE;
             case SEEDS -> Setting.RETRY_JOIN;
+            case VOTERS -> Setting.VOTERS;
             case LABEL -> Setting.LABEL;
             case ENCRYPT -> Setting.ENCRYPT;
             case TAGS -> Setting.TAGS;
@@ -111,6 +113,11 @@ record RawValue(
         }
         parse(String.join(",", networks), text -> AllowList.of(networks));
         return networks;
+    }
+
+    /** Returns the names of the voters. One text may hold several, separated by commas. */
+    List<String> voters() throws ConfigException {
+        return parse(String.join(",", texts), text -> Voters.parse(texts).names());
     }
 
     /** Splits all texts at commas, trims the items, and drops the blank ones. */

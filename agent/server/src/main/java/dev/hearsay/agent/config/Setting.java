@@ -61,8 +61,8 @@ public enum Setting {
     ENVIRONMENT(onOff("", false)
             .flag(
                     "-environment",
-                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_LABEL, HEARSAY_ENCRYPT and "
-                            + "HEARSAY_TAGS_KEY. Files and flags override them.")),
+                    "Reads HEARSAY_NAME, HEARSAY_ADVERTISE, HEARSAY_SEEDS, HEARSAY_VOTERS, HEARSAY_LABEL, "
+                            + "HEARSAY_ENCRYPT and HEARSAY_TAGS_KEY. Files and flags override them.")),
     CONFIG(list("", RawValue::texts)
             .alias("-config-dir")
             .flag(
@@ -95,6 +95,9 @@ public enum Setting {
                             "-join-wait",
                             "TIME",
                             "How long look-ups fail and the agent is not ready while it finds no running cluster. 0: no wait.")),
+    VOTERS(list("voters", RawValue::voters)
+            .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
+            .example("[web-1, web-2, web-3]")),
     DISCOVER(text("discover", "")
             .flag("-discover", "NAME", "Finds other members with the same NAME by multicast DNS, and joins them.")
             .example("my-cluster")),

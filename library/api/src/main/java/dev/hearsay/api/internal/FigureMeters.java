@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FigureMeters {
     /** Figures that go up and down. Every other one only grows while the node runs. */
     public static final Set<String> GAUGES = Set.of(
+            "claims_held",
             "encrypted",
             "event_queue",
             "event_time",
@@ -25,6 +26,7 @@ public final class FigureMeters {
             "lag_worst_minute_ms",
             "last_pause_collection_ms",
             "last_pause_ms",
+            "leases_held",
             "link_bytes_partial",
             "link_bytes_queued",
             "links",

@@ -71,7 +71,7 @@ public interface Leases {
      * a second later.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
-     * In virtual time nothing may block: use {@link #hold} there.
+     * The default executor has 256 threads at most. In virtual time nothing may block: use {@link #hold} there.
      */
     Cluster.Subscription lead(String name, Job job);
 
@@ -111,10 +111,11 @@ public interface Leases {
 
     /**
      * Claims all of the names or none, and completes empty if one is taken. A name that ends in {@code /} covers all names
-     * that begin with it: {@code src/} and {@code src/Main.java} exclude each other.
+     * that begin with it: while one member holds {@code src/}, no other gets {@code src/Main.java}. One member's own claims
+     * may overlap in this way.
      *
-     * <p>Every live member must agree, so the call waits for a silent one until that counts as failed, and for a join
-     * that is under way. It fails with {@link LeaseException} after 30 s. Members of Serf and of releases without claims
+     * <p>Every live member must agree, so the call waits for a silent one until that counts as failed. A member
+     * that is still alone waits for a join that is under way. It fails with {@link LeaseException} after 30 s. Members of Serf and of releases without claims
      * are not asked.
      */
     CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names);

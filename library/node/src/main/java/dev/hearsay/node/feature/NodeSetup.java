@@ -2,10 +2,15 @@ package dev.hearsay.node.feature;
 
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Tags;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param serf the limits of Serf's layer; ignored on bare memberlist
  * @param state whether and how state is shared; ignored on bare memberlist
  * @param messages the limits of requests and links
+ * @param voters who votes on leases
  * @param bare whether the node runs on bare memberlist, without Serf
  * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
@@ -30,7 +36,18 @@ public record NodeSetup(
         SerfConfig serf,
         StateConfig state,
         MessageConfig messages,
+        Voters voters,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,
-        Executor fallback) {}
+        Executor fallback) {
+
+    /**
+     * Returns the node's metadata with these tags.
+     *
+     * @throws IllegalArgumentException if they do not fit
+     */
+    public Bytes meta(Map<String, String> tags) {
+        return voters.announce(Tags.encode(tags, Capability.ours(config, state)));
+    }
+}

@@ -24,7 +24,9 @@ public final class Frame {
         /** One-way messages. */
         MESSAGE,
         /** Frames of topics. */
-        TOPIC
+        TOPIC,
+        /** Messages about leases and claims. */
+        LEASE
     }
 
     private final Kind kind;

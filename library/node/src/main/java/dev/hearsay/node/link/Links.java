@@ -56,6 +56,10 @@ public final class Links {
     private final List<Receiver> listeners = new ArrayList<>();
     private final Set<Link> all = new LinkedHashSet<>();
     private final Map<String, Link> sending = new HashMap<>();
+
+    /** The links of {@link #toLastAddress} to members that were not live. Requests must not wait on those. */
+    private final Map<String, Link> insisting = new HashMap<>();
+
     private long uses;
 
     /** Opens nothing yet. The factory is asked when the first frame of a kind arrives. Any thread. */
@@ -81,17 +85,31 @@ public final class Links {
      */
     public Link to(String member) {
         Link link = sending.get(member);
-        if (link == null) {
-            Address address = addressOf(member);
-            makeRoom();
-            if (all.size() >= config.maxLinks()) {
-                throw new OverloadedException(
-                        member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
-            }
-            link = add();
-            sending.put(member, link);
-            link.dial(member, address);
+        return link != null ? link : open(member, addressOf(member), sending);
+    }
+
+    /**
+     * Like {@link #to}, but also dials a member that has failed or left. That is only this node's belief, and after a
+     * split it may take gossip a minute to correct it.
+     */
+    public Link toLastAddress(String member) {
+        Member known = loop.member(member);
+        if (known == null || known.claimed().live() || loop.stopped() || sending.containsKey(member)) {
+            return to(member);
         }
+        Link link = insisting.get(member);
+        return link != null ? link : open(member, linkAddress(known), insisting);
+    }
+
+    private Link open(String member, Address address, Map<String, Link> index) {
+        makeRoom();
+        if (all.size() >= config.maxLinks()) {
+            throw new OverloadedException(
+                    member, "cannot open a link to '" + member + "': maxLinks is " + config.maxLinks());
+        }
+        Link link = add();
+        index.put(member, link);
+        link.dial(member, address);
         return link;
     }
 
@@ -152,6 +170,11 @@ public final class Links {
         if (!member.claimed().live()) {
             throw unreachable(name, member.state() == MemberState.LEFT ? "it has left" : "it has failed");
         }
+        return linkAddress(member);
+    }
+
+    private static Address linkAddress(Member member) {
+        String name = member.name();
         if (!Trailer.decode(member.meta()).capabilities().contains(Capability.LINKS)) {
             throw new UnsupportedMemberException(
                     name,
@@ -230,6 +253,7 @@ public final class Links {
     void onClosed(Link link) {
         all.remove(link);
         sending.remove(link.member(), link);
+        insisting.remove(link.member(), link);
         counters.add(LinkCount.LINKS, -1);
     }
 

@@ -12,7 +12,6 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
-import dev.hearsay.wire.Tags;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -224,7 +223,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
             return;
         }
         try {
-            Bytes meta = Tags.encode(tags, self.capabilities());
+            Bytes meta = host.context().setup().meta(tags);
             host.loop().turn((node, now, out) -> node.updateMeta(meta, now, out));
         } catch (IllegalArgumentException e) {
             refusedTags = tags;

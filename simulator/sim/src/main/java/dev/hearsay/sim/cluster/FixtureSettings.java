@@ -4,13 +4,22 @@ import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.WireConfig;
+import java.util.function.IntFunction;
 
 /**
  * What all processes of a fixture have in common.
  *
  * @param seed the source of all random choices
  * @param wire the initial wire settings. They count toward packet sizes, but nothing is really encoded
+ * @param voters those that a starting process names, by the index of its machine
  */
 record FixtureSettings(
-        long seed, Config config, SerfConfig serf, StateConfig state, WireConfig wire, MessageConfig messages) {}
+        long seed,
+        Config config,
+        SerfConfig serf,
+        StateConfig state,
+        WireConfig wire,
+        MessageConfig messages,
+        IntFunction<Voters> voters) {}

@@ -7,6 +7,7 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimulationBuilder;
 import dev.hearsay.sim.Zones;
@@ -41,6 +42,7 @@ public final class SimulatedClustersBuilder {
     @Nullable IntFunction<Duration> uptimes;
 
     private IntFunction<Map<String, String>> tags = node -> Collections.emptyMap();
+    private IntFunction<Voters> voters = node -> Voters.NONE;
 
     SimulatedClustersBuilder(int nodes) {
         this.nodes = nodes;
@@ -142,6 +144,25 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
+    /**
+     * Makes every process name these machines as the voters on leases, as {@code Hearsay.Builder.voters} does. Default: none.
+     *
+     * @throws IllegalArgumentException if there is no machine with such an index
+     */
+    public SimulatedClustersBuilder voters(int... machines) {
+        Voters same = Voters.parse(Arrays.stream(machines)
+                .mapToObj(index -> "n" + Bounds.range("voter", index, 0, nodes - 1))
+                .toList());
+        voters = node -> same;
+        return this;
+    }
+
+    /** Supplies the names of the voters that a process names at each start, by the index of its machine. */
+    public SimulatedClustersBuilder voters(IntFunction<List<String>> value) {
+        voters = node -> Voters.parse(value.apply(node));
+        return this;
+    }
+
     /** Assigns machines to zones, which may have networks of their own. By default all are in one. */
     public SimulatedClustersBuilder zones(Zones value) {
         zones = value;
@@ -160,11 +181,11 @@ public final class SimulatedClustersBuilder {
     }
 
     FixtureSettings common() {
-        return new FixtureSettings(seed, config, serf, state, wire, messages);
+        return new FixtureSettings(seed, config, serf, state, wire, messages, voters);
     }
 
     SimulationBuilder.Announced announced(int node) {
-        Bytes meta = Tags.encode(tags.apply(node), Capability.ours(config, state));
+        Bytes meta = voters.apply(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
         return new SimulationBuilder.Announced(meta, Versions.SERF);
     }
 }

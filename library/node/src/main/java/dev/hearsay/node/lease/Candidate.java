@@ -1,0 +1,303 @@
+package dev.hearsay.node.lease;
+
+import static dev.hearsay.node.lease.Time.MILLISECOND;
+import static dev.hearsay.node.lease.Time.SECOND;
+
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.core.Prng;
+import dev.hearsay.node.lease.LeaseMessage.Propose;
+import dev.hearsay.node.lease.LeaseMessage.Release;
+import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.lease.LeaseOutbox.Timer;
+import dev.hearsay.node.runtime.Voters;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Gets and renews this member's leases: the proposer of PaxosLease. A round that a majority agrees to gives the lease
+ * for 95 % of a term, counted <em>from sending</em>. Every vote began later and lasts a whole term, so the holder stops
+ * before any of its voters is free, as long as the clocks' rates differ by less than 5 %.
+ *
+ * <pre>
+ * ASKING  -- a majority agrees -------------------&gt; HOLDING
+ * ASKING  -- refusals or silence; it releases ----&gt; WAITING
+ * WAITING -- its pause ends, or a voter is freed -&gt; ASKING, as a new attempt
+ * HOLDING -- either clock passes the end ---------&gt; LAPSING: lost for good, and released at the monotonic end
+ * </pre>
+ */
+final class Candidate {
+    static final long HOLD = Voter.TERM / 100 * 95;
+
+    /** How often a holder renews, and how long an attempt waits for a majority. */
+    private static final long ROUND = SECOND;
+
+    /** Long enough for voters that have just started, or for the votes of a dead contender to expire. */
+    private static final long TRY_FOR = 2 * Voter.TERM;
+
+    /** A guess at a few round trips in a data centre. Pauses after collisions double from here. */
+    private static final long MIN_PAUSE = 20 * MILLISECOND;
+
+    /** Keeps a failover within half a second of the votes' expiry. */
+    private static final long MAX_PAUSE = 16 * MIN_PAUSE;
+
+    private enum Phase {
+        ASKING,
+        WAITING,
+        HOLDING,
+        LAPSING
+    }
+
+    private final Voters voters;
+    private final Prng random;
+    private final Map<Long, Request> requests = new LinkedHashMap<>();
+    private final Map<Long, Request> attempts = new HashMap<>();
+    private final Map<String, Heard> heard = new LinkedHashMap<>();
+
+    /** A voter's last answer, to whichever attempt. */
+    private record Heard(long at, long roundTrip, Tokens tokens) {}
+
+    private record Round(Time sent, Map<String, Vote> votes) {
+        long count(Verdict verdict) {
+            return votes.values().stream()
+                    .filter(vote -> vote.verdict() == verdict)
+                    .count();
+        }
+    }
+
+    private static final class Request {
+        final long id;
+        final String name;
+        final boolean waits;
+        final long began;
+
+        /** The rounds that may still extend the lease, oldest first. */
+        final Deque<Round> rounds = new ArrayDeque<>(4);
+
+        Phase phase = Phase.WAITING;
+        long attempt;
+        long token;
+        long due;
+        long pause = MIN_PAUSE;
+        boolean freed;
+        Time until;
+
+        Request(long id, String name, boolean waits, Time now) {
+            this.id = id;
+            this.name = name;
+            this.waits = waits;
+            this.began = now.nanos();
+            this.until = now;
+        }
+    }
+
+    /** The random numbers name attempts, so they must differ from those of this member's earlier processes. */
+    Candidate(Voters voters, Prng random) {
+        this.voters = voters;
+        this.random = random;
+    }
+
+    /** Asks for a lease. A request that does not wait ends at the first holder that it meets. */
+    void request(long id, String name, boolean waits, Time now, LeaseOutbox out) {
+        if (requests.size() >= Leases.MAX_LEASES) {
+            out.failed(id, "this member holds or waits for " + Leases.MAX_LEASES + " leases, which is the limit");
+            return;
+        }
+        Request request = new Request(id, name, waits, now);
+        requests.put(id, request);
+        ask(request, now, out);
+    }
+
+    /** Ends a request in any phase. */
+    void release(long id, LeaseOutbox out) {
+        Request request = requests.remove(id);
+        if (request != null) {
+            endAttempt(request, out);
+        }
+    }
+
+    void onVote(String from, Vote vote, Time now, LeaseOutbox out) {
+        if (!voters.names().contains(from)) {
+            return;
+        }
+        heard.put(from, new Heard(now.nanos(), now.nanos() - vote.sent(), vote.tokens()));
+        Request request = attempts.get(vote.attempt());
+        if (request == null || lapses(request, now, out)) {
+            return;
+        }
+        for (Round round : request.rounds) {
+            if (round.sent.nanos() == vote.sent()) {
+                round.votes.putIfAbsent(from, vote);
+                count(request, round, now, out);
+                return;
+            }
+        }
+    }
+
+    private void count(Request request, Round round, Time now, LeaseOutbox out) {
+        long agreed = round.count(Verdict.AGREED);
+        if (agreed >= voters.majority() && now.until(round.sent.plus(HOLD)) > 0) {
+            hold(request, round, now, out);
+        } else if (request.phase == Phase.HOLDING) {
+            return;
+        } else if (voters.names().size() - round.votes.size() + agreed < voters.majority()) {
+            retry(request, now, out);
+        } else if (round.votes.size() >= voters.majority()) {
+            // The missing voters decide, and they may be dead. They get about as long as they usually take.
+            long patience = voters.names().stream()
+                    .filter(voter -> !round.votes.containsKey(voter))
+                    .map(heard::get)
+                    .mapToLong(last -> last == null ? 0 : 2 * last.roundTrip)
+                    .max()
+                    .orElse(0);
+            wake(request, round.sent.nanos() + Math.min(MAX_PAUSE, MIN_PAUSE + patience), out);
+        }
+    }
+
+    private void hold(Request request, Round round, Time now, LeaseOutbox out) {
+        request.rounds.removeIf(other -> other.sent.nanos() - round.sent.nanos() <= 0);
+        request.until = round.sent.plus(HOLD);
+        out.leased(request.id, request.token, request.until);
+        if (request.phase == Phase.ASKING) {
+            request.phase = Phase.HOLDING;
+            // The first renewal tells the voters that the attempt has won.
+            renew(request, now, out);
+        }
+    }
+
+    void onFreed(String name, Time now, LeaseOutbox out) {
+        for (Request request : requests.values()) {
+            if (request.name.equals(name) && !request.freed) {
+                request.freed = true;
+                if (request.phase == Phase.WAITING) {
+                    wake(request, now.nanos() + random.delayBelow(MIN_PAUSE), out);
+                }
+            }
+        }
+    }
+
+    void onTimer(Timer timer, Time now, LeaseOutbox out) {
+        Request request = requests.get(timer.request());
+        if (request == null || request.due != timer.at()) {
+            return;
+        }
+        if (request.phase == Phase.WAITING) {
+            ask(request, now, out);
+        } else if (request.phase == Phase.ASKING) {
+            retry(request, now, out);
+        } else if (request.phase == Phase.LAPSING) {
+            release(request.id, out);
+        } else if (!lapses(request, now, out)) {
+            renew(request, now, out);
+        }
+    }
+
+    /** Ends a lease whose time is up, so that no late majority revives it. Returns whether it has. */
+    private boolean lapses(Request request, Time now, LeaseOutbox out) {
+        if (request.phase != Phase.HOLDING || now.until(request.until) > 0) {
+            return false;
+        }
+        request.phase = Phase.LAPSING;
+        request.rounds.clear();
+        out.lost(request.id);
+        // After a jump of the wall clock, the application still counts on the time that it was promised.
+        wake(request, request.until.nanos(), out);
+        return true;
+    }
+
+    private void ask(Request request, Time now, LeaseOutbox out) {
+        long latest = heard.values().stream()
+                .mapToLong(each -> each.at - now.nanos())
+                .max()
+                .orElse(0);
+        // What a voter said long before the others is out of date: it may be gone.
+        request.token = Tokens.choose(heard.values().stream()
+                .filter(each -> each.at - now.nanos() > latest - 2 * ROUND)
+                .map(Heard::tokens)
+                .toList());
+        request.phase = Phase.ASKING;
+        request.freed = false;
+        request.attempt = random.nextLong();
+        attempts.put(request.attempt, request);
+        propose(request, now, out);
+        wake(request, now.nanos() + ROUND, out);
+    }
+
+    private void renew(Request request, Time now, LeaseOutbox out) {
+        propose(request, now, out);
+        wake(request, now.nanos() + Math.min(ROUND, request.until.nanos() - now.nanos()), out);
+    }
+
+    private void propose(Request request, Time now, LeaseOutbox out) {
+        request.rounds.add(new Round(now, new LinkedHashMap<>()));
+        boolean renews = request.phase == Phase.HOLDING;
+        toAll(new Propose(renews, voters.digest(), request.name, request.attempt, request.token, now.nanos()), out);
+    }
+
+    /** Ends an attempt that has failed, and decides when the next one begins. */
+    private void retry(Request request, Time now, LeaseOutbox out) {
+        Round round = request.rounds.getLast();
+        Collection<Vote> votes = round.votes.values();
+        List<Long> waits =
+                votes.stream().map(Vote::waitNanos).filter(wait -> wait > 0).toList();
+        boolean blocked = !request.freed && !waits.isEmpty() && votes.size() - waits.size() < voters.majority();
+        endAttempt(request, out);
+        request.phase = Phase.WAITING;
+        if (!request.waits && blocked && round.count(Verdict.HELD) > 0) {
+            requests.remove(request.id);
+            out.taken(request.id);
+        } else if (!request.waits && now.nanos() - request.began >= TRY_FOR) {
+            requests.remove(request.id);
+            out.failed(request.id, "no majority of the voters has agreed within 10 s (" + describe(round) + ")");
+        } else if (blocked) {
+            // A voter that was silent may be back before the refusals end.
+            long longest = votes.size() < voters.names().size() ? ROUND : Voter.TERM;
+            long wait = waits.stream().reduce(longest, Math::min);
+            request.pause = MIN_PAUSE;
+            wake(request, now.nanos() + wait + random.delayBelow(MIN_PAUSE), out);
+        } else {
+            wake(request, now.nanos() + random.delayBelow(request.pause), out);
+            request.pause = Math.min(MAX_PAUSE, 2 * request.pause);
+        }
+    }
+
+    private String describe(Round round) {
+        return voters.names().stream()
+                .map(voter -> {
+                    Vote vote = round.votes.get(voter);
+                    return voter + ": "
+                            + (vote == null
+                                    ? "no answer"
+                                    : switch (vote.verdict()) {
+                                        case DISAGREES -> "members name different voters";
+                                        case BAD_TOKEN -> "the voters' clocks disagree";
+                                        case FULL -> "at its limit of " + Voter.MAX_VOTES + " leases";
+                                        default -> vote.verdict().name().toLowerCase(Locale.ROOT);
+                                    });
+                })
+                .collect(Collectors.joining("; "));
+    }
+
+    private void endAttempt(Request request, LeaseOutbox out) {
+        request.rounds.clear();
+        if (attempts.remove(request.attempt, request)) {
+            toAll(new Release(request.name, request.attempt), out);
+        }
+    }
+
+    private void toAll(LeaseMessage message, LeaseOutbox out) {
+        voters.names().forEach(voter -> out.send(voter, message));
+    }
+
+    private static void wake(Request request, long at, LeaseOutbox out) {
+        request.due = at;
+        out.schedule(new Timer(Timer.Kind.LEASE, request.id, at));
+    }
+}

@@ -1,0 +1,465 @@
+package dev.hearsay.node.lease;
+
+import static dev.hearsay.node.lease.Time.MILLISECOND;
+import static dev.hearsay.node.lease.Time.SECOND;
+
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.core.Prng;
+import dev.hearsay.node.lease.ClaimTable.Entry;
+import dev.hearsay.node.lease.LeaseMessage.Answer;
+import dev.hearsay.node.lease.LeaseMessage.Ask;
+import dev.hearsay.node.lease.LeaseMessage.Drop;
+import dev.hearsay.node.lease.LeaseMessage.Held;
+import dev.hearsay.node.lease.LeaseMessage.OfClaims;
+import dev.hearsay.node.lease.LeaseMessage.Sync;
+import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.lease.LeaseOutbox.Timer;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes this member's claims, and votes on those of the others. A claim needs the vote of every live member. Two members
+ * that see each other therefore cannot both hold a name: each would refuse the other.
+ *
+ * <p>They could both fail, though. So an attempt first asks the live member with the lowest name, which lets one
+ * contender through. Before that, it asks the holder that it knows of, because only a holder's own refusal is sure to
+ * be current.
+ *
+ * <p>Nothing is renewed. A member's votes end when it drops them or counts as failed. Whenever two members may have
+ * missed something (a join, a broken link, a new incarnation), they exchange their own claims in full. That is also how
+ * the holders of a healed split meet, and the lower token gives way.
+ */
+final class Claimant {
+    /** Each claim needs a link to every member, and a node has 1,024 by default. */
+    static final int MAX_MEMBERS = 500;
+
+    /** The most names of all members together. Attempts beyond it are refused. */
+    static final int MAX_NAMES = 100_000;
+
+    /** Long enough for the failure detector to give up a silent member. */
+    private static final long TRY_FOR = 30 * SECOND;
+
+    /** How long a third member may insist on a holder before it is believed. News of a release or failure is faster. */
+    private static final long DOUBT_FOR = 2 * SECOND;
+
+    /** A guess at a few round trips in a data centre. Pauses after collisions double from here. */
+    private static final long MIN_PAUSE = 10 * MILLISECOND;
+
+    private static final long MAX_PAUSE = 16 * MIN_PAUSE;
+
+    /** How soon a broken link or a restart is followed up. */
+    private static final long REPAIR_EVERY = 250 * MILLISECOND;
+
+    /** What the member list says beyond who takes part. */
+    interface Roster {
+        /** Returns a member's incarnation, which a restart changes even if nobody has seen it fail. */
+        long incarnation(String member);
+
+        /** Returns whether a join is under way. */
+        boolean joining();
+    }
+
+    private final String self;
+    private final ClaimTable table;
+    private final Roster roster;
+    private final Prng random;
+    private final NavigableSet<String> members = new TreeSet<>();
+    private final Map<Long, Request> requests = new LinkedHashMap<>();
+    private final Map<Long, Request> attempts = new LinkedHashMap<>();
+
+    /** The requests that wait for the end of a claim, by its attempt. */
+    private final Map<Long, Set<Request>> sleepers = new HashMap<>();
+
+    /** The members that have exchanged messages with this one, and their incarnations at that time. */
+    private final Map<String, Long> acquainted = new LinkedHashMap<>();
+
+    private final Set<String> brokenLinks = new HashSet<>();
+    private boolean repairDue;
+    private int requestedNames;
+    private long highestToken;
+
+    private static final class Request {
+        final long id;
+        final List<String> names;
+        final boolean waits;
+        final long began;
+        final Set<String> asked = new LinkedHashSet<>();
+        final Set<String> unanswered = new LinkedHashSet<>();
+        long attempt;
+        long token;
+        long due;
+        long pause = MIN_PAUSE;
+        long sleepsOn;
+        boolean held;
+
+        Request(long id, List<String> names, boolean waits, long began) {
+            this.id = id;
+            this.names = names;
+            this.waits = waits;
+            this.began = began;
+        }
+    }
+
+    /** The random numbers name attempts, so they must differ from those of this member's earlier processes. */
+    Claimant(String self, ClaimTable table, Roster roster, Prng random) {
+        this.self = self;
+        this.table = table;
+        this.roster = roster;
+        this.random = random;
+    }
+
+    // ---- this member's requests
+
+    /** Asks for distinct names. A request that does not wait ends at the first holder that it meets. */
+    void request(long id, List<String> names, boolean waits, Time now, LeaseOutbox out) {
+        if (requestedNames + names.size() > Leases.MAX_CLAIMS) {
+            out.failed(id, "this member would claim more than " + Leases.MAX_CLAIMS + " names, which is the limit");
+            return;
+        }
+        Request request = new Request(id, names, waits, now.nanos());
+        requests.put(id, request);
+        requestedNames += names.size();
+        begin(request, now, out);
+    }
+
+    /** Ends a request in any phase. */
+    void release(long id, Time now, LeaseOutbox out) {
+        Request request = requests.remove(id);
+        if (request != null) {
+            requestedNames -= request.names.size();
+            sleepers.computeIfPresent(request.sleepsOn, (attempt, all) -> {
+                all.remove(request);
+                return all.isEmpty() ? null : all;
+            });
+            endAttempt(request, now, out);
+        }
+    }
+
+    void onTimer(Timer timer, Time now, LeaseOutbox out) {
+        Request request = requests.get(timer.request());
+        if (request == null || request.due != timer.at() || request.held) {
+            return;
+        }
+        if (!request.waits && now.nanos() - request.began >= TRY_FOR) {
+            String reason = request.unanswered.isEmpty()
+                    ? "the members have not agreed"
+                    : "member '" + request.unanswered.iterator().next() + "' counts as live, but has not answered";
+            fail(request, reason + " within 30 s", now, out);
+        } else if (!attempts.containsKey(request.attempt)) {
+            begin(request, now, out);
+        }
+    }
+
+    private void begin(Request request, Time now, LeaseOutbox out) {
+        if (!members.contains(self)) {
+            fail(request, "this member has left the cluster", now, out);
+        } else if (members.size() > MAX_MEMBERS) {
+            fail(request, "claims work among at most " + MAX_MEMBERS + " live members: use a lease", now, out);
+        } else if (members.size() == 1 && roster.joining()) {
+            pause(request, now, out);
+        } else {
+            request.attempt = random.nextLong();
+            request.token = now.wallMicros();
+            attempts.put(request.attempt, request);
+            advance(request, now, out);
+            if (!request.waits && !request.unanswered.isEmpty()) {
+                wake(request, request.began + TRY_FOR, out);
+            }
+        }
+    }
+
+    /** Asks whoever is next, or takes the claim if all have agreed. No answer is outstanding. */
+    private void advance(Request request, Time now, LeaseOutbox out) {
+        Entry rival = rival(self, request.attempt, request.names);
+        String first = rival != null && rival.held() ? rival.member() : members.first();
+        Collection<String> next = request.asked.contains(first) ? members : List.of(first);
+        if (next.contains(self) && request.asked.add(self)) {
+            request.unanswered.add(self);
+            onAnswer(self, vote(self, ask(request)), now, out);
+            return;
+        }
+        for (String member : next) {
+            if (request.asked.add(member)) {
+                request.unanswered.add(member);
+                send(member, ask(request), now, out);
+            }
+        }
+        if (request.unanswered.isEmpty()) {
+            request.held = true;
+            Held claim = new Held(request.attempt, request.token, members.size(), request.names);
+            record(new Entry(self, claim), out);
+            toOthers(members, claim, now, out);
+            out.claimed(request.id, request.token, members.size());
+        }
+    }
+
+    private static Ask ask(Request request) {
+        return new Ask(request.attempt, request.token, request.names);
+    }
+
+    private void onAnswer(String from, Answer answer, Time now, LeaseOutbox out) {
+        Request request = attempts.get(answer.attempt());
+        if (request == null || !request.unanswered.remove(from)) {
+            return;
+        }
+        boolean believed = answer.verdict() == Verdict.HELD_ELSEWHERE && now.nanos() - request.began >= DOUBT_FOR;
+        if (answer.verdict() == Verdict.AGREED) {
+            request.token = Math.max(request.token, answer.token());
+            if (request.unanswered.isEmpty()) {
+                advance(request, now, out);
+            }
+        } else if (answer.verdict() == Verdict.FULL) {
+            fail(request, "member '" + from + "' knows of " + MAX_NAMES + " claimed names, the limit", now, out);
+        } else if (!request.waits && (answer.verdict() == Verdict.HELD || believed)) {
+            release(request.id, now, out);
+            out.taken(request.id);
+        } else {
+            endAttempt(request, now, out);
+            Entry rival = answer.verdict() == Verdict.HELD ? rival(self, request.attempt, request.names) : null;
+            if (rival != null && rival.held()) {
+                request.sleepsOn = rival.claim().attempt();
+                request.pause = MIN_PAUSE;
+                sleepers.computeIfAbsent(request.sleepsOn, attempt -> new LinkedHashSet<>())
+                        .add(request);
+            } else {
+                pause(request, now, out);
+            }
+        }
+    }
+
+    private void fail(Request request, String reason, Time now, LeaseOutbox out) {
+        release(request.id, now, out);
+        out.failed(request.id, reason);
+    }
+
+    private void endAttempt(Request request, Time now, LeaseOutbox out) {
+        if (attempts.remove(request.attempt, request)) {
+            toOthers(request.held ? members : request.asked, new Drop(request.attempt), now, out);
+            request.asked.clear();
+            request.unanswered.clear();
+            forget(self, request.attempt, now, out);
+        }
+    }
+
+    private void pause(Request request, Time now, LeaseOutbox out) {
+        wake(request, now.nanos() + random.delayBelow(request.pause), out);
+        request.pause = Math.min(MAX_PAUSE, 2 * request.pause);
+    }
+
+    private static void wake(Request request, long at, LeaseOutbox out) {
+        request.due = at;
+        out.schedule(new Timer(Timer.Kind.CLAIM, request.id, at));
+    }
+
+    // ---- votes
+
+    void onMessage(String from, OfClaims message, Time now, LeaseOutbox out) {
+        meet(from, now, out);
+        if (message instanceof Ask ask) {
+            send(from, vote(from, ask), now, out);
+        } else if (message instanceof Answer answer) {
+            onAnswer(from, answer, now, out);
+        } else if (message instanceof Drop drop) {
+            forget(from, drop.attempt(), now, out);
+        } else if (!members.contains(from)) {
+            // Nothing would end its claims. They are exchanged when it counts as live again.
+            return;
+        } else if (message instanceof Held claim && !onHeld(from, claim, now, out)) {
+            sync(from, false, now, out);
+        } else if (message instanceof Sync sync) {
+            onSync(from, sync, now, out);
+        }
+    }
+
+    private Answer vote(String from, Ask ask) {
+        Entry rival = rival(from, ask.attempt(), ask.names());
+        Verdict verdict;
+        if (rival != null && rival.held()) {
+            verdict = rival.member().equals(self) ? Verdict.HELD : Verdict.HELD_ELSEWHERE;
+        } else if (rival != null || !members.contains(from)) {
+            verdict = Verdict.CONTENDED;
+        } else if (table.size() + ask.names().size() > MAX_NAMES) {
+            verdict = Verdict.FULL;
+        } else {
+            verdict = Verdict.AGREED;
+            highestToken = Math.max(highestToken + 1, ask.token());
+            if (table.find(from, ask.attempt()) == null) {
+                table.put(new Entry(from, new Held(ask.attempt(), 0, 0, ask.names())));
+            }
+        }
+        return new Answer(ask.attempt(), verdict, highestToken);
+    }
+
+    /**
+     * Returns what stands in an attempt's way: this member's claim if there is one, else another's, else an attempt. The
+     * claims of one member may overlap, but it cannot have a name twice.
+     */
+    private @Nullable Entry rival(String member, long attempt, List<String> names) {
+        Stream<Entry> own = member.equals(self) ? table.at(names) : Stream.empty();
+        return Stream.concat(
+                        own.filter(entry -> entry.claim().attempt() != attempt),
+                        table.overlapping(names).filter(entry -> !entry.member().equals(member)))
+                .max(Comparator.comparing(Entry::held)
+                        .thenComparing(entry -> entry.member().equals(self)))
+                .orElse(null);
+    }
+
+    /** Records another member's claim, and ends those of this member that lose against it. Returns false if one wins. */
+    private boolean onHeld(String from, Held claim, Time now, LeaseOutbox out) {
+        Entry theirs = new Entry(from, claim);
+        if (table.size() < MAX_NAMES || table.find(from, claim.attempt()) != null) {
+            record(theirs, out);
+        }
+        boolean stands = true;
+        List<Entry> overlapping = table.overlapping(claim.names())
+                .filter(entry -> entry.held() && entry.member().equals(self))
+                .toList();
+        for (Entry ours : overlapping) {
+            Request request = attempts.get(ours.claim().attempt());
+            if (Entry.RANK.compare(ours, theirs) > 0) {
+                stands = false;
+            } else if (request != null) {
+                out.lost(request.id);
+                release(request.id, now, out);
+            }
+        }
+        return stands;
+    }
+
+    private void record(Entry entry, LeaseOutbox out) {
+        highestToken = Math.max(highestToken, entry.claim().token());
+        if (!entry.equals(table.find(entry.member(), entry.claim().attempt()))) {
+            table.put(entry);
+            out.claimsChanged();
+        }
+    }
+
+    private void forget(String member, long attempt, Time now, LeaseOutbox out) {
+        Entry entry = table.remove(member, attempt);
+        if (entry != null && entry.held()) {
+            out.claimsChanged();
+            Set<Request> woken = sleepers.remove(attempt);
+            if (woken != null) {
+                woken.forEach(request -> pause(request, now, out));
+            }
+        }
+    }
+
+    // ---- members and links
+
+    /** Takes note of whether a member is live and knows claims. Repeating it has no effect. */
+    void onMember(String member, boolean takesPart, Time now, LeaseOutbox out) {
+        if (takesPart) {
+            boolean concerned = acquainted.containsKey(member) || !attempts.isEmpty();
+            if (members.add(member) && concerned && !member.equals(self)) {
+                sync(member, true, now, out);
+            }
+        } else if (member.equals(self) && members.contains(self)) {
+            for (Request request : List.copyOf(requests.values())) {
+                if (request.held) {
+                    out.lost(request.id);
+                }
+                fail(request, "this member has left the cluster", now, out);
+            }
+            members.remove(self);
+        } else if (members.remove(member)) {
+            table.of(member).forEach(entry -> forget(member, entry.claim().attempt(), now, out));
+            for (Request request : List.copyOf(attempts.values())) {
+                request.asked.remove(member);
+                if (request.unanswered.remove(member) && request.unanswered.isEmpty()) {
+                    advance(request, now, out);
+                }
+            }
+        }
+    }
+
+    /** Forgets a member that the member list has forgotten. */
+    void onReaped(String member) {
+        acquainted.remove(member);
+        brokenLinks.remove(member);
+    }
+
+    /** Takes note that messages to or from a member may be lost. */
+    void onLinkDown(String member, Time now, LeaseOutbox out) {
+        if (acquainted.containsKey(member)) {
+            brokenLinks.add(member);
+            repairSoon(now, out);
+        }
+    }
+
+    void onRepairTimer(Time now, LeaseOutbox out) {
+        repairDue = false;
+        for (String member : List.copyOf(acquainted.keySet())) {
+            Long before = acquainted.put(member, roster.incarnation(member));
+            boolean restarted = before != null && before != roster.incarnation(member);
+            if ((brokenLinks.remove(member) || restarted) && members.contains(member)) {
+                sync(member, true, now, out);
+            }
+        }
+        if (table.size() > 0) {
+            repairSoon(now, out);
+        }
+    }
+
+    private void repairSoon(Time now, LeaseOutbox out) {
+        if (!repairDue) {
+            repairDue = true;
+            out.schedule(new Timer(Timer.Kind.CLAIM_REPAIR, 0, now.nanos() + REPAIR_EVERY));
+        }
+    }
+
+    private void onSync(String from, Sync sync, Time now, LeaseOutbox out) {
+        Set<Long> current = new HashSet<>();
+        sync.claims().forEach(claim -> current.add(claim.attempt()));
+        for (Entry entry : table.of(from)) {
+            if (!current.contains(entry.claim().attempt())) {
+                forget(from, entry.claim().attempt(), now, out);
+            }
+        }
+        sync.claims().forEach(claim -> onHeld(from, claim, now, out));
+        if (sync.wantsReply()) {
+            sync(from, false, now, out);
+        }
+    }
+
+    /** Sends this member's claims, and repeats its open attempts, which the receiver forgets. */
+    private void sync(String member, boolean wantsReply, Time now, LeaseOutbox out) {
+        List<Held> claims =
+                table.of(self).stream().filter(Entry::held).map(Entry::claim).toList();
+        send(member, new Sync(wantsReply, claims), now, out);
+        for (Request request : attempts.values()) {
+            if (!request.held && request.asked.contains(member)) {
+                send(member, ask(request), now, out);
+            }
+        }
+    }
+
+    private void toOthers(Collection<String> receivers, OfClaims message, Time now, LeaseOutbox out) {
+        for (String member : receivers) {
+            if (!member.equals(self)) {
+                send(member, message, now, out);
+            }
+        }
+    }
+
+    private void send(String member, OfClaims message, Time now, LeaseOutbox out) {
+        meet(member, now, out);
+        out.send(member, message);
+    }
+
+    private void meet(String member, Time now, LeaseOutbox out) {
+        acquainted.computeIfAbsent(member, roster::incarnation);
+        repairSoon(now, out);
+    }
+}

@@ -1,0 +1,89 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.message.RequestException;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.Link;
+import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.link.Links;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Carries the messages of leases and claims over the node's links. On the loop. */
+final class LeaseLinks implements Links.Receiver {
+    /** After a link has failed, votes are dropped for so long, or each would dial a dead voter again. */
+    private static final long REDIAL_AFTER = 100 * Time.MILLISECOND;
+
+    /** A link that is this far behind gets no more votes, which would be out of date on arrival. */
+    private static final long MAX_QUEUED_BYTES = 1 << 20;
+
+    private final Links links;
+    private final String self;
+    private final BiConsumer<String, LeaseMessage> onMessage;
+    private final Consumer<String> onLoss;
+    private final Set<String> resting = new HashSet<>();
+    private @Nullable Link arrivedOn;
+
+    LeaseLinks(Links links, String self, BiConsumer<String, LeaseMessage> onMessage, Consumer<String> onLoss) {
+        this.links = links;
+        this.self = self;
+        this.onMessage = onMessage;
+        this.onLoss = onLoss;
+    }
+
+    /** Sends a message, and never calls back from inside. A message about claims arrives, or its loss is reported. */
+    void send(String member, LeaseMessage message) {
+        if (member.equals(self)) {
+            links.loop.command(() -> onMessage.accept(self, message));
+            return;
+        }
+        boolean ordered = message instanceof LeaseMessage.OfClaims;
+        boolean sent;
+        try {
+            Link link = ordered ? links.to(member) : forVotes(member);
+            sent = link != null
+                    && (ordered || link.queuedBytes(Frame.Kind.LEASE) < MAX_QUEUED_BYTES)
+                    && link.send(new Frame(Frame.Kind.LEASE, Frame.EMPTY, LeaseCodec.encode(message)));
+        } catch (RequestException e) {
+            sent = false;
+        }
+        if (ordered && !sent) {
+            links.loop.command(() -> onLoss.accept(member));
+        }
+    }
+
+    private @Nullable Link forVotes(String member) {
+        // The link that has just worked is the best bet for an answer.
+        if (arrivedOn != null && arrivedOn.member().equals(member)) {
+            return arrivedOn;
+        }
+        return resting.contains(member) ? null : links.toLastAddress(member);
+    }
+
+    @Override
+    public void onFrame(Link link, Frame frame) {
+        LeaseMessage message = LeaseCodec.decode(frame.body());
+        if (message == null) {
+            links.counters.add(LinkCount.LINK_FRAMES_DROPPED, 1);
+            return;
+        }
+        boolean asks = message instanceof LeaseMessage.Propose || message instanceof LeaseMessage.Survey;
+        arrivedOn = asks ? link : null;
+        try {
+            onMessage.accept(link.member(), message);
+        } finally {
+            arrivedOn = null;
+        }
+    }
+
+    @Override
+    public void onDown(Link link, String reason) {
+        String member = link.member();
+        if (resting.add(member)) {
+            links.loop.schedule(() -> resting.remove(member), REDIAL_AFTER);
+        }
+        onLoss.accept(member);
+    }
+}

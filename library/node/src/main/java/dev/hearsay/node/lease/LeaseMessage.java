@@ -1,0 +1,75 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.lease.Holder;
+import java.util.List;
+
+/** What members say about leases and claims. {@link LeaseCodec} has the bytes. */
+sealed interface LeaseMessage {
+    /** A message about leases. These may be lost, late, repeated and out of order. */
+    sealed interface OfLeases extends LeaseMessage {}
+
+    /** A message about claims. These arrive in order, or their link fails. */
+    sealed interface OfClaims extends LeaseMessage {}
+
+    /** A voter's answer. The ordinal is on the wire. */
+    enum Verdict {
+        AGREED,
+        /** Another member, or another request of the same one, holds the name. */
+        HELD,
+        /** Another attempt has the vote, and may still fail. */
+        CONTENDED,
+        /** The voter has no room for more names. */
+        FULL,
+        /** For leases: the token is not above the floor, or is above the ceiling. */
+        BAD_TOKEN,
+        /** For leases: the voter has started less than a term ago. */
+        STARTING,
+        /** For leases: the voter names other voters, or knows a member that does. */
+        DISAGREES,
+        /** For claims: the voter has heard that a third member holds the name. */
+        HELD_ELSEWHERE
+    }
+
+    /**
+     * Asks for a vote.
+     *
+     * @param renews whether the sender holds the lease, so that the token is not checked
+     * @param voters the digest of the sender's voters
+     * @param sent the sender's monotonic clock, which names the round
+     */
+    record Propose(boolean renews, int voters, String name, long attempt, long token, long sent) implements OfLeases {}
+
+    /**
+     * Answers {@link Propose}.
+     *
+     * @param waitNanos how long the refusal will last; 0 if it may end at any moment
+     */
+    record Vote(long attempt, long sent, Verdict verdict, long waitNanos, Tokens tokens) implements OfLeases {}
+
+    /** Gives back the votes of an attempt, which is never used again. */
+    record Release(String name, long attempt) implements OfLeases {}
+
+    /** Tells a refused candidate that the holder has released the lease. */
+    record Freed(String name) implements OfLeases {}
+
+    /** Asks a voter for the holder of a lease, or of all leases if the name is empty. */
+    record Survey(long id, int voters, String name) implements OfLeases {}
+
+    /** Answers {@link Survey}. */
+    record Report(long id, Verdict verdict, Tokens tokens, List<Holder> leases) implements OfLeases {}
+
+    /** Asks for a vote for a claim. The token is the least that the sender will take. */
+    record Ask(long attempt, long token, List<String> names) implements OfClaims {}
+
+    /** Answers {@link Ask}. The token is above all that the voter has seen. */
+    record Answer(long attempt, Verdict verdict, long token) implements OfClaims {}
+
+    /** Says that the sender holds a claim. */
+    record Held(long attempt, long token, int agreed, List<String> names) implements OfClaims {}
+
+    /** Ends a claim, or an attempt at one. */
+    record Drop(long attempt) implements OfClaims {}
+
+    /** Replaces all that the receiver knows of the sender's claims. */
+    record Sync(boolean wantsReply, List<Held> claims) implements OfClaims {}
+}

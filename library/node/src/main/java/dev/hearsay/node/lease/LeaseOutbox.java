@@ -1,0 +1,40 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.lease.LeaseStatus;
+
+/** Takes all output of the state machines. It never calls them back from inside a call. */
+interface LeaseOutbox {
+    /** A timer. One whose time is no longer wanted is ignored. */
+    record Timer(Kind kind, long request, long at) {
+        enum Kind {
+            LEASE,
+            SURVEY,
+            CLAIM,
+            CLAIM_REPAIR
+        }
+    }
+
+    void send(String member, LeaseMessage message);
+
+    void schedule(Timer timer);
+
+    /** A request has got its lease, or has renewed it. */
+    void leased(long request, long token, Time until);
+
+    /** A request has got its claim. */
+    void claimed(long request, long token, int agreed);
+
+    /** A request that does not wait has met a holder. */
+    void taken(long request);
+
+    /** A request could not be decided. */
+    void failed(long request, String reason);
+
+    /** A lease has expired, or a claim has lost against another. */
+    void lost(long request);
+
+    void surveyed(long request, LeaseStatus status);
+
+    /** The list of held claims has changed. */
+    void claimsChanged();
+}

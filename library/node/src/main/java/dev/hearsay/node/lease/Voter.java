@@ -1,0 +1,168 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.lease.Holder;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.node.lease.LeaseMessage.Freed;
+import dev.hearsay.node.lease.LeaseMessage.Propose;
+import dev.hearsay.node.lease.LeaseMessage.Release;
+import dev.hearsay.node.lease.LeaseMessage.Report;
+import dev.hearsay.node.lease.LeaseMessage.Survey;
+import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.runtime.Voters;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Votes for one attempt at each lease, for one term at a time: the acceptor of PaxosLease (Trencséni, Gazsó and
+ * Reinhardt, 2012), without its prepare phase. Only time and the candidate's release end a vote. Gossip never does.
+ *
+ * <p>A voter has no disk, so two rules make up for what a restart forgets. It abstains for one term, which outlasts
+ * every earlier vote. And it never accepts a token above its wall clock plus one term, in microseconds, so that this
+ * sum, read at its start, is a floor above every earlier token.
+ */
+final class Voter {
+    static final long TERM = Leases.TERM.toNanos();
+
+    /** The most votes at a time. Further names are refused. */
+    static final int MAX_VOTES = 10_000;
+
+    /** The most candidates that hear of a release. The others ask again when the vote would have expired. */
+    private static final int MAX_WAITERS = 32;
+
+    /** Names share floors by hash. With one floor, proposals for different names would overtake each other. */
+    private static final int FLOORS = 256;
+
+    private final Voters voters;
+    private final boolean named;
+    private final long readyAt;
+    private final long[] floors = new long[FLOORS];
+    private long highestFloor;
+    private boolean disputed;
+
+    /** In the order of expiry. */
+    private final Map<String, Running> votes = new LinkedHashMap<>();
+
+    private record Running(String member, long attempt, long token, boolean held, long until, Set<String> waiters) {
+        boolean isFor(String candidate, long itsAttempt) {
+            return member.equals(candidate) && attempt == itsAttempt;
+        }
+    }
+
+    Voter(String self, Voters voters, Time start) {
+        this.voters = voters;
+        this.named = voters.names().contains(self);
+        this.readyAt = start.nanos() + TERM;
+        this.highestFloor = ceiling(start);
+        Arrays.fill(floors, highestFloor);
+    }
+
+    /** Returns how long this member still abstains because of its start. */
+    long startingNanos(Time now) {
+        return named ? Math.max(0, readyAt - now.nanos()) : 0;
+    }
+
+    /** Sets whether some member names other voters. It may have a majority of its own, so this voter abstains. */
+    void disputed(boolean value) {
+        disputed = value;
+    }
+
+    void onPropose(String from, Propose proposal, Time now, LeaseOutbox out) {
+        expire(now);
+        Running running = votes.get(proposal.name());
+        Verdict verdict = decide(from, proposal, now);
+        long wait = 0;
+        if (verdict == Verdict.AGREED) {
+            agree(from, proposal, now);
+        } else if (verdict == Verdict.HELD && running != null) {
+            wait = running.until - now.nanos();
+            if (running.waiters.size() < MAX_WAITERS) {
+                running.waiters.add(from);
+            }
+        } else if (verdict == Verdict.STARTING) {
+            wait = startingNanos(now);
+        } else if (verdict == Verdict.DISAGREES || verdict == Verdict.FULL) {
+            wait = Time.SECOND;
+        }
+        out.send(from, new Vote(proposal.attempt(), proposal.sent(), verdict, wait, tokens(now)));
+    }
+
+    private Verdict decide(String from, Propose proposal, Time now) {
+        Verdict state = state(proposal.voters(), now);
+        Running running = votes.get(proposal.name());
+        if (state != Verdict.AGREED) {
+            return state;
+        } else if (running != null && !running.isFor(from, proposal.attempt())) {
+            return running.held ? Verdict.HELD : Verdict.CONTENDED;
+        } else if (running == null && votes.size() >= MAX_VOTES) {
+            return Verdict.FULL;
+        }
+        boolean fits = new Tokens(floors[slot(proposal.name())], ceiling(now)).accepts(proposal.token());
+        return fits || proposal.renews() ? Verdict.AGREED : Verdict.BAD_TOKEN;
+    }
+
+    private void agree(String from, Propose proposal, Time now) {
+        Running before = votes.remove(proposal.name());
+        Set<String> waiters = before == null ? new LinkedHashSet<>() : before.waiters;
+        votes.put(
+                proposal.name(),
+                new Running(
+                        from, proposal.attempt(), proposal.token(), proposal.renews(), now.nanos() + TERM, waiters));
+        if (!proposal.renews()) {
+            floors[slot(proposal.name())] = proposal.token();
+            highestFloor = Math.max(highestFloor, proposal.token());
+        }
+    }
+
+    void onRelease(String from, Release release, LeaseOutbox out) {
+        Running running = votes.get(release.name());
+        if (running != null && running.isFor(from, release.attempt())) {
+            votes.remove(release.name());
+            running.waiters.forEach(waiter -> out.send(waiter, new Freed(release.name())));
+        }
+    }
+
+    void onSurvey(String from, Survey survey, Time now, LeaseOutbox out) {
+        expire(now);
+        List<Holder> leases = new ArrayList<>();
+        for (String name : survey.name().isEmpty() ? votes.keySet() : List.of(survey.name())) {
+            Running vote = votes.get(name);
+            if (vote != null && vote.held) {
+                leases.add(new Holder(name, vote.member, vote.token, 1));
+            }
+        }
+        out.send(from, new Report(survey.id(), state(survey.voters(), now), tokens(now), leases));
+    }
+
+    private Verdict state(int digest, Time now) {
+        if (!named || disputed || digest != voters.digest()) {
+            return Verdict.DISAGREES;
+        }
+        return startingNanos(now) > 0 ? Verdict.STARTING : Verdict.AGREED;
+    }
+
+    private void expire(Time now) {
+        Iterator<Running> oldest = votes.values().iterator();
+        while (oldest.hasNext() && oldest.next().until - now.nanos() <= 0) {
+            oldest.remove();
+        }
+    }
+
+    private Tokens tokens(Time now) {
+        return new Tokens(highestFloor, ceiling(now));
+    }
+
+    private static long ceiling(Time now) {
+        return now.plus(TERM).wallMicros();
+    }
+
+    private static int slot(String name) {
+        return Math.floorMod(name.hashCode(), FLOORS);
+    }
+}
