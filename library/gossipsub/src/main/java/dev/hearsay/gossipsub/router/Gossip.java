@@ -61,6 +61,9 @@ final class Gossip {
     }
 
     void announce(Topic topic) {
+        // A new mesh peer has missed what we forwarded before, and would never hear of it.
+        List<Link> receivers = Context.filter(topic.mesh, link -> link.newInMesh);
+        receivers.forEach(link -> link.newInMesh = false);
         List<MessageId> ids = cache.recent(topic.name);
         if (ids.isEmpty()) {
             return;
@@ -70,7 +73,8 @@ final class Gossip {
                 topic.subscribers,
                 link -> !link.inMesh && !link.peer.isDirect() && mayGossip(link.peer) && !topic.fanout.contains(link));
         int count = Math.max(config.gossipPeers, (int) (config.gossipShare * outside.size()));
-        for (Link link : context.choose(outside, count)) {
+        receivers.addAll(context.choose(outside, count));
+        for (Link link : receivers) {
             int room = Limits.MAX_IHAVE_IDS - link.peer.idsAnnounced;
             // Each neighbor gets another sample of a long list, so that together they hear of everything.
             List<MessageId> some =
@@ -193,7 +197,9 @@ final class Gossip {
     void checkPromises(Neighbor peer) {
         while (!peer.promises.isEmpty() && context.now - peer.promises.get(0).askedAt() >= PROMISE_NANOS) {
             Neighbor.Promise promise = peer.promises.remove(0);
-            if (seen.get(promise.topic(), promise.id()) == null && topics.joined(promise.topic()) != null) {
+            boolean kept = seen.get(promise.topic(), promise.id()) != null;
+            // Our own overload also breaks promises, so they may cost a neighbor its gossip, but no more.
+            if (!kept && mayGossip(peer) && topics.joined(promise.topic()) != null) {
                 scores.violated(peer, promise.topic(), 1, "announced a message and did not send it");
             }
         }

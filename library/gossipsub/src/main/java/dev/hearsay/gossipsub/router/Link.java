@@ -11,6 +11,12 @@ final class Link {
     boolean inMesh;
     int heartbeatsInMesh;
 
+    /** How much it has used of the time in which P3 does not yet apply. Unlike P1, this survives a short absence. */
+    int heartbeatsOnTrial;
+
+    /** Whether it has entered the mesh since we last gossiped. */
+    boolean newInMesh;
+
     /** Whether neither side may graft the other before {@link #backoffEnd}. */
     boolean backingOff;
 
@@ -44,6 +50,6 @@ final class Link {
 
     /** Returns whether nothing would be lost by forgetting it. */
     boolean isIdle() {
-        return !subscribed && !backingOff && meshFailures == 0 && invalid == 0;
+        return !subscribed && !backingOff && meshMessages == 0 && meshFailures == 0 && invalid == 0;
     }
 }

@@ -96,9 +96,9 @@ final class Mesh {
     /** Takes a neighbor out of the mesh, if it is there, without telling it. */
     void remove(Link link, String reason) {
         if (link.inMesh) {
+            scores.leftMesh(link);
             link.inMesh = false;
             link.topic.mesh.remove(link);
-            scores.leftMesh(link);
             context.decide(link.peer, Action.PRUNED, link.topic.name, reason);
         }
     }
@@ -201,6 +201,7 @@ final class Mesh {
 
     private void add(Link link, String reason) {
         link.inMesh = true;
+        link.newInMesh = true;
         link.topic.mesh.add(link);
         context.decide(link.peer, Action.GRAFTED, link.topic.name, reason);
     }

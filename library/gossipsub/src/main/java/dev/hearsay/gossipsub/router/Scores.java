@@ -95,13 +95,16 @@ final class Scores {
         }
     }
 
-    /** Ends P1 and P3. A deficit stays as P3b, so that leaving the mesh does not clear it. */
+    /** Ends P1. A deficit becomes P3b, and other counts of P3 stay, so that leaving and coming back clears nothing. */
     void leftMesh(Link link) {
         double deficit = deficit(link);
         link.meshFailures += deficit * deficit;
         link.heartbeatsInMesh = 0;
-        link.meshMessages = 0;
-        link.meshDeliveries = 0;
+        if (deficit > 0) {
+            link.meshMessages = 0;
+            link.meshDeliveries = 0;
+            link.heartbeatsOnTrial = 0;
+        }
     }
 
     void invalid(Topic topic, Neighbor peer, String reason) {
@@ -135,6 +138,11 @@ final class Scores {
             if (link.inMesh && link.heartbeatsInMesh * heartbeatSeconds < TIME_CAP_SECONDS) {
                 link.heartbeatsInMesh++;
             }
+            if (link.inMesh && isOnTrial(link)) {
+                link.heartbeatsOnTrial++;
+            } else if (!link.inMesh && link.meshMessages < 1) {
+                link.heartbeatsOnTrial = 0;
+            }
             link.firstDeliveries = fade(link.firstDeliveries, scoring.firstSeconds());
             link.meshMessages = fade(link.meshMessages, scoring.windowSeconds());
             link.meshDeliveries = fade(link.meshDeliveries, scoring.windowSeconds());
@@ -159,7 +167,7 @@ final class Scores {
             if (graylisted) {
                 context.decide(peer, Action.GRAYLISTED, null, cause(peer));
             } else {
-                context.decide(peer, Action.RESTORED, null, "its penalties have faded");
+                context.decide(peer, Action.RESTORED, null, "its score has recovered");
             }
         }
     }
@@ -227,10 +235,14 @@ final class Scores {
 
     /** Returns which part of what a mesh peer owes is missing, from 0 to 1. */
     private double deficit(Link link) {
-        if (link.meshMessages < MIN_SAMPLE || link.heartbeatsInMesh * heartbeatSeconds < ACTIVATION_SECONDS) {
+        if (!link.inMesh || link.meshMessages < MIN_SAMPLE || isOnTrial(link)) {
             return 0;
         }
         return Math.max(0, 1 - link.meshDeliveries / (OWED_SHARE * link.meshMessages));
+    }
+
+    private boolean isOnTrial(Link link) {
+        return link.heartbeatsOnTrial * heartbeatSeconds < ACTIVATION_SECONDS;
     }
 
     private double term(

@@ -90,6 +90,10 @@ final class Topics {
         for (String name : new ArrayList<>(peer.subscriptions)) {
             unsubscribe(peer, name, "it disconnected");
         }
+        if (context.config.seed) {
+            // Strangers name a seed's topics, so these links are not worth retaining.
+            peer.links.values().removeIf(link -> !link.topic.isJoined());
+        }
         // Penalties stay, rewards do not: nobody can save up a good record under many identities.
         for (Link link : peer.links.values()) {
             link.firstDeliveries = 0;
