@@ -298,6 +298,9 @@ final class PeerChannel extends ChannelInboundHandlerAdapter implements Connecti
         settle();
         if (session != null) {
             channels.events.disconnected(requireNonNull(peer), cause);
+        } else if (dialled && peer != null && channels.get(peer) != null) {
+            // The peer dialled us at the same time, and has kept that connection.
+            takeDials().forEach(reply -> reply.done(peer));
         } else if (dialled) {
             takeDials().forEach(reply -> reply.failed(cause));
         } else {

@@ -164,7 +164,7 @@ public final class Connection {
             receiving = noise.split(false);
             handshake = null;
             stage = Stage.CHOOSING_MUXER;
-            negotiation = negotiate(dialled, local.muxers(), plainOut);
+            negotiation = negotiate(dialled, local.muxers, plainOut);
         }
     }
 
@@ -199,7 +199,7 @@ public final class Connection {
             muxer = negotiation.read(plainIn);
         } catch (Multistream.Refused e) {
             throw new WireException(
-                    local.muxers().size() > 1
+                    local.muxers.size() > 1
                             ? "the peer supports neither yamux nor mplex"
                             : "the peer does not support yamux. If it has only mplex, as some Ethereum clients do, enable mplex");
         }

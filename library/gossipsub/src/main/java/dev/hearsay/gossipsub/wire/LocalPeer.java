@@ -17,6 +17,9 @@ import java.util.random.RandomGenerator;
 public final class LocalPeer {
     private static final byte[] NOISE_PREFIX = "noise-libp2p-static-key:".getBytes(US_ASCII);
 
+    /** The best first. */
+    final List<String> muxers = new ArrayList<>(List.of(Yamux.PROTOCOL));
+
     private final HostSettings settings;
     private final List<Multiaddr> addresses;
     private final Bytes record;
@@ -35,6 +38,9 @@ public final class LocalPeer {
         this.settings = settings;
         this.addresses = addresses.stream().limit(Bounds.MAX_ADDRESSES).toList();
         this.random = random;
+        if (settings.mplex()) {
+            muxers.add(Mplex.PROTOCOL);
+        }
         record = new PeerRecord(id(), recordSeq, this.addresses).seal(settings.identity());
         staticKey = randomBytes(NoiseHandshake.KEY_BYTES);
         proof = new ProtoWriter()
@@ -67,10 +73,6 @@ public final class LocalPeer {
 
     int maxMessageBytes() {
         return settings.maxMessageBytes();
-    }
-
-    List<String> muxers() {
-        return settings.mplex() ? List.of(Yamux.PROTOCOL, Mplex.PROTOCOL) : List.of(Yamux.PROTOCOL);
     }
 
     Identify identify() {
