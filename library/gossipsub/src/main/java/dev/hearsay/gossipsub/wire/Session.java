@@ -337,7 +337,7 @@ public final class Session {
             gossipIn.reset(new WireException("the peer opened another GossipSub stream"));
         }
         gossipIn = stream;
-        if (gossipOut == null) {
+        if (gossipOut == null && broken == null) {
             openGossip();
         }
         return new GossipReader(this, local.maxMessageBytes());
