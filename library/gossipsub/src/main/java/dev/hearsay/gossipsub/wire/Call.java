@@ -72,7 +72,7 @@ public final class Call {
             @Override
             public void closed(@Nullable IOException cause) {
                 if (cause != null) {
-                    fail(Session.describe(cause));
+                    fail(cause instanceof Muxer.Reset ? "the peer refused the request" : Session.describe(cause));
                 }
             }
         };

@@ -28,6 +28,15 @@ abstract class Muxer {
         void wantsWrite();
     }
 
+    /** The other side has reset a stream. Neither format says why. */
+    static final class Reset extends WireException {
+        private static final long serialVersionUID = 1;
+
+        private Reset() {
+            super("the peer reset the stream");
+        }
+    }
+
     /** Frames without payload. They go before all data. */
     final Buffer control = new Buffer();
 
@@ -232,7 +241,7 @@ abstract class Muxer {
     }
 
     final void resetByPeer(Stream stream) {
-        close(stream, new WireException("the peer reset the stream"));
+        close(stream, new Reset());
     }
 
     private void closeIfDone(Stream stream) {

@@ -217,7 +217,7 @@ class NettyHostTest {
     void whatIsQueuedGoesOutBeforeADisconnect() {
         Side a = new Side();
         Side b = new Side();
-        a.dial(b.address());
+        a.dial(b.address()).join();
         a.awaitGossip();
         b.awaitGossip();
         Rpc.Message message = new Rpc.Message("t", Bytes.of("last words"), null, null, null, null);

@@ -216,7 +216,7 @@ class ConnectionTest {
         settle();
 
         assertEquals("", empty.soFar());
-        assertEquals("failed: the peer reset the stream", refused.soFar());
+        assertEquals("failed: the peer refused the request", refused.soFar());
         assertEquals("failed: the peer does not support /other/1", unknown.soFar());
     }
 
@@ -229,7 +229,7 @@ class ConnectionTest {
         Outcome<Bytes> small = request(Bytes.EMPTY);
         settle();
 
-        assertEquals("failed: the peer reset the stream", large.soFar());
+        assertEquals("failed: the peer refused the request", large.soFar());
         assertEquals("failed: the answer has more than 1048576 bytes, which is the limit", small.soFar());
         assertEquals(List.of(DropReason.OVERSIZED), b.drops);
     }
