@@ -1,8 +1,7 @@
 // Runs js-libp2p nodes for JsLibp2p.java. Each line of input is a command in JSON, and gets one line of output.
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
-import { generateKeyPair, privateKeyToProtobuf } from '@libp2p/crypto/keys';
-import { peerIdFromPrivateKey } from '@libp2p/peer-id';
+import { generateKeyPair, privateKeyToProtobuf, publicKeyToProtobuf } from '@libp2p/crypto/keys';
 import { multiaddr } from '@multiformats/multiaddr';
 import { start } from './libp2p.mjs';
 
@@ -18,7 +17,10 @@ async function readAll(stream) {
 const commands = {
   async key(_, { key }) {
     const pair = await generateKeyPair(key);
-    return { id: `${peerIdFromPrivateKey(pair)}`, key: Buffer.from(privateKeyToProtobuf(pair)).toString('base64') };
+    return {
+      privateKey: Buffer.from(privateKeyToProtobuf(pair)).toString('base64'),
+      publicKey: Buffer.from(publicKeyToProtobuf(pair.publicKey)).toString('base64'),
+    };
   },
 
   async start(_, options) {
