@@ -263,7 +263,7 @@ class ConnectionTest {
         assertEquals(Collections.nCopies(2, DropReason.STREAM_LIMIT), b.drops);
 
         working.get(0).done(Bytes.EMPTY);
-        request(Bytes.EMPTY);
+        a.session.request(ECHO, Bytes.EMPTY, new Outcome<>());
         settle();
         assertEquals(Bounds.MAX_REQUESTS + 1, working.size());
     }
