@@ -4,6 +4,7 @@ import dev.hearsay.agent.config.Setting;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -95,15 +96,8 @@ final class ExampleConfig {
     }
 
     private static String wrapped(String text, String margin) {
-        StringBuilder lines = new StringBuilder();
-        StringBuilder line = new StringBuilder(margin);
-        for (String word : text.split(" ")) {
-            if (line.length() + word.length() > WIDTH) {
-                lines.append(line.toString().stripTrailing()).append('\n');
-                line = new StringBuilder(margin);
-            }
-            line.append(word).append(' ');
-        }
-        return lines.append(line.toString().stripTrailing()).append('\n').toString();
+        return Columns.wrap(text, WIDTH - margin.length()).stream()
+                .map(line -> margin + line + "\n")
+                .collect(Collectors.joining());
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.compare;
 import dev.hearsay.experiment.compare.Comparison.AtPoint;
 import dev.hearsay.experiment.compare.Finding.Verdict;
 import dev.hearsay.experiment.run.Metric;
+import dev.hearsay.experiment.sweep.Point;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -72,11 +73,7 @@ public final class ComparisonText {
     }
 
     private static String show(Map<String, String> parameters) {
-        return parameters.isEmpty()
-                ? "the scenario as it is"
-                : parameters.entrySet().stream()
-                        .map(e -> e.getKey() + "=" + e.getValue())
-                        .collect(Collectors.joining(" "));
+        return new Point(0, parameters).show();
     }
 
     private static void point(StringBuilder text, Comparison comparison, AtPoint point) {

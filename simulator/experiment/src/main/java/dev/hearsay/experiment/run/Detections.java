@@ -46,10 +46,6 @@ final class Detections {
         gone.remove(member);
     }
 
-    boolean isGone(int member) {
-        return gone.containsKey(member);
-    }
-
     /** Notes that a member reports another as failed. */
     void failed(int observer, int subject, long now) {
         Gone victim = gone.get(subject);

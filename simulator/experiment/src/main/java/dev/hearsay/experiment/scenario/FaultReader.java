@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Reads the list of faults: each item has a time, perhaps a duration, and one action. */
 final class FaultReader {
@@ -100,28 +101,48 @@ final class FaultReader {
         actions.put("leave", (at, key) -> new Fault.Leave(at.who(key)));
         actions.put("pause", (at, key) -> new Fault.Pause(at.who(key)));
         actions.put("block", (at, key) -> new Fault.Block(at.who(key)));
-        actions.put("partition", FaultReader::partition);
-        actions.put("cut", FaultReader::cut);
-        actions.put("degrade", FaultReader::degrade);
+        actions.put("partition", mapping(FaultReader::partition));
+        actions.put("cut", mapping(FaultReader::cut));
+        actions.put("degrade", mapping(FaultReader::degrade));
         actions.put("break-streams", (at, key) -> new Fault.BreakStreams(at.who(key)));
-        actions.put("slow", FaultReader::slow);
-        actions.put("drift", FaultReader::drift);
-        actions.put("network", FaultReader::network);
-        actions.put("rolling-restart", FaultReader::rolling);
-        actions.put("churn", FaultReader::churn);
-        actions.put("pauses", FaultReader::pauses);
-        actions.put("cut-link", FaultReader::cutLink);
-        actions.put("full-restart", FaultReader::fullRestart);
-        actions.put("scale", FaultReader::scale);
+        actions.put("slow", mapping(FaultReader::slow));
+        actions.put("drift", mapping(FaultReader::drift));
+        actions.put("network", mapping(FaultReader::network));
+        actions.put("rolling-restart", withEnd(mapping(FaultReader::rolling)));
+        actions.put("churn", withEnd(mapping(FaultReader::churn)));
+        actions.put("pauses", withEnd(mapping(FaultReader::pauses)));
+        actions.put("cut-link", mapping(FaultReader::cutLink));
+        actions.put("full-restart", withEnd(mapping(FaultReader::fullRestart)));
+        actions.put("scale", mapping(FaultReader::scale));
         actions.put("replace", (at, key) -> new Fault.Replace(at.who(key)));
-        actions.put("restore", FaultReader::restore);
-        actions.put("job", FaultReader::job);
+        actions.put("restore", withEnd(mapping(FaultReader::restore)));
+        actions.put("job", withEnd((at, key) -> new Fault.Job(at.who(key))));
         actions.put("force-leave", (at, key) -> new Fault.ForceLeave(at.who(key)));
-        actions.put("set-clock", FaultReader::setClock);
+        actions.put("set-clock", mapping(FaultReader::setClock));
         actions.put("drop-connections", (at, key) -> new Fault.DropConnections(at.who(key)));
         actions.put("reject-tasks", (at, key) -> new Fault.RejectTasks(at.who(key)));
-        actions.put("delay-tasks", FaultReader::delayTasks);
+        actions.put("delay-tasks", mapping(FaultReader::delayTasks));
         return actions;
+    }
+
+    /** Reads an action whose value is a mapping, and reports the keys that it does not know. */
+    private static Reader mapping(BiFunction<FaultReader, Section, Action> reader) {
+        return (at, key) -> {
+            Section section = at.item.section(key);
+            Action action = reader.apply(at, section);
+            section.end();
+            return action;
+        };
+    }
+
+    /** Reads an action that needs {@code for}. */
+    private static Reader withEnd(Reader reader) {
+        return (at, key) -> {
+            if (!at.item.has("for")) {
+                at.item.problem(key, "needs 'for': how long it goes on");
+            }
+            return reader.read(at, key);
+        };
     }
 
     /** Returns the keys of all actions. */
@@ -133,49 +154,40 @@ final class FaultReader {
         return MemberSelector.one(item, key, members);
     }
 
-    private Action partition(String key) {
-        Section sides = item.section(key);
+    private Action partition(Section sides) {
         MemberSelector between = MemberSelector.one(sides, "between", members);
         MemberSelector and = MemberSelector.read(sides, "and", REST, members);
-        sides.end();
         return new Fault.Partition(between, and);
     }
 
-    private Action cut(String key) {
-        Section sides = item.section(key);
+    private Action cut(Section sides) {
         MemberSelector from = MemberSelector.read(sides, "from", REST, members);
         MemberSelector to = MemberSelector.read(sides, "to", REST, members);
         if (from.isRest() && to.isRest()) {
             sides.problem("", "one of 'from' and 'to' must name somebody");
         }
-        sides.end();
         return new Fault.Cut(from, to);
     }
 
     private static final MemberSelector REST = new MemberSelector("rest", List.of(new MemberSelector.Rest()));
 
-    private Action degrade(String key) {
-        Section section = item.section(key);
+    private Action degrade(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         double in = section.value("in", 0.0, Quantity.SHARE_OF);
         double out = section.value("out", 0.0, Quantity.SHARE_OF);
         if (in == 0 && out == 0) {
             section.problem("", "'in' or 'out' must be above 0 %");
         }
-        section.end();
         return new Fault.Degrade(who, in, out);
     }
 
-    private Action slow(String key) {
-        Section section = item.section(key);
+    private Action slow(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         Duration by = section.required("by", Duration.ofMillis(1), Quantity.SOME_TIME);
-        section.end();
         return new Fault.Slow(who, by);
     }
 
-    private Action drift(String key) {
-        Section section = item.section(key);
+    private Action drift(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         double by = section.required(
                 "by",
@@ -183,45 +195,35 @@ final class FaultReader {
                 Quantity.PARTS_PER_MILLION.where(
                         "must be a deviation of at most 50 %, such as 200 ppm or -1 %",
                         ppm -> Math.abs(ppm) <= 500_000));
-        section.end();
         return new Fault.Drift(who, by);
     }
 
-    private Action network(String key) {
-        Section section = item.section(key);
+    private Action network(Section section) {
         NetworkPlan.Change change = NetworkPlan.change(section);
         if (section.keys().isEmpty()) {
             section.problem("", "says nothing: must have loss, latency or another property of the network");
         }
-        section.end();
         return new Fault.ChangeNetwork(change);
     }
 
-    private Action rolling(String key) {
-        Section section = item.section(key);
+    private Action rolling(Section section) {
         MemberSelector who = MemberSelector.read(section, "who", MemberSelector.ALL, members);
         Duration every = section.required("every", Duration.ofSeconds(10), Quantity.SOME_TIME);
         Duration down = section.value("down", Duration.ofSeconds(3), Quantity.SOME_TIME);
         boolean leave = section.value("leave", true, Quantity.YES_NO);
         int atOnce = section.value("at-once", 1, Quantity.count(1, members.count()));
         boolean replace = section.value("replace", false, Quantity.YES_NO);
-        needsEnd(key);
-        section.end();
         return new Fault.RollingRestart(who, every, down, leave, atOnce, replace);
     }
 
-    private Action churn(String key) {
-        Section section = item.section(key);
+    private Action churn(Section section) {
         MemberSelector who = MemberSelector.read(section, "who", MemberSelector.ALL, members);
         int perMinute = section.required("per-minute", 1, Quantity.count(1, 100_000));
         Duration down = section.value("down", Duration.ofSeconds(30), Quantity.SOME_TIME);
-        needsEnd(key);
-        section.end();
         return new Fault.Churn(who, perMinute, down);
     }
 
-    private Action pauses(String key) {
-        Section section = item.section(key);
+    private Action pauses(Section section) {
         MemberSelector who = MemberSelector.read(section, "who", MemberSelector.ALL, members);
         Duration every = section.required("every", Duration.ofSeconds(15), Quantity.SOME_TIME);
         Duration shortest = section.required("shortest", Duration.ofMillis(50), Quantity.SOME_TIME);
@@ -229,73 +231,46 @@ final class FaultReader {
         if (longest.compareTo(shortest) < 0) {
             section.problem("longest", "must not be below 'shortest', " + show(shortest));
         }
-        needsEnd(key);
-        section.end();
         return new Fault.Pauses(who, every, shortest, longest);
     }
 
-    private Action cutLink(String key) {
-        Section ends = item.section(key);
+    private Action cutLink(Section ends) {
         MemberSelector between = MemberSelector.one(ends, "between", members);
         MemberSelector and = MemberSelector.one(ends, "and", members);
-        ends.end();
         return new Fault.CutLink(between, and);
     }
 
-    private Action fullRestart(String key) {
-        Section section = item.section(key);
+    private Action fullRestart(Section section) {
         MemberSelector who = MemberSelector.read(section, "who", MemberSelector.ALL, members);
         boolean leave = section.value("leave", false, Quantity.YES_NO);
         Duration apart = section.value("apart", Duration.ZERO, Quantity.DURATION);
         MemberSelector first = MemberSelector.read(section, "first", MemberSelector.NOBODY, members);
         MemberSelector empty = MemberSelector.read(section, "empty", MemberSelector.NOBODY, members);
-        needsEnd(key);
-        section.end();
         return new Fault.FullRestart(who, leave, apart, first, empty);
     }
 
-    private Action scale(String key) {
-        Section section = item.section(key);
+    private Action scale(Section section) {
         int to = section.required("to", 1, Quantity.count(0, members.count()));
         boolean leave = section.value("leave", true, Quantity.YES_NO);
         boolean replace = section.value("replace", false, Quantity.YES_NO);
-        section.end();
         return new Fault.Scale(to, leave, replace);
     }
 
-    private Action restore(String key) {
-        Section section = item.section(key);
+    private Action restore(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         Duration copiedAt = section.required("copied-at", Duration.ZERO, Quantity.DURATION);
-        needsEnd(key);
-        section.end();
         return new Fault.Restore(who, copiedAt);
     }
 
-    private Action job(String key) {
-        needsEnd(key);
-        return new Fault.Job(who(key));
-    }
-
-    private Action setClock(String key) {
-        Section section = item.section(key);
+    private Action setClock(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         Duration by = section.required("by", Duration.ZERO, Quantity.OFFSET);
-        section.end();
         return new Fault.SetClock(who, by);
     }
 
-    private Action delayTasks(String key) {
-        Section section = item.section(key);
+    private Action delayTasks(Section section) {
         MemberSelector who = MemberSelector.one(section, "who", members);
         Duration by = section.required("by", Duration.ofMillis(1), Quantity.SOME_TIME);
-        section.end();
         return new Fault.DelayTasks(who, by);
-    }
-
-    private void needsEnd(String key) {
-        if (!item.has("for")) {
-            item.problem(key, "needs 'for': how long it goes on");
-        }
     }
 }

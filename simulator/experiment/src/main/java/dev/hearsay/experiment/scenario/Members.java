@@ -31,18 +31,6 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
      */
     public record Zone(String name, int count) {}
 
-    /** Returns the number of the zone a member belongs to, in the order of the file; 0 if there are none. */
-    public int zoneOf(int member) {
-        int end = 0;
-        for (int i = 0; i < zones.size(); i++) {
-            end += zones.get(i).count;
-            if (member < end) {
-                return i;
-            }
-        }
-        return 0;
-    }
-
     /** Returns the number of the zone with that name; -1 if there is none. */
     public int zoneNumber(String name) {
         for (int i = 0; i < zones.size(); i++) {

@@ -168,10 +168,6 @@ final class Section {
         return words;
     }
 
-    Problems problems() {
-        return problems;
-    }
-
     /** Reports the keys that were not read. Call it last. */
     void end() {
         values.forEach((key, node) -> {

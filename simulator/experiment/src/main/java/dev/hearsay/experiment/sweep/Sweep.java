@@ -23,14 +23,8 @@ public final class Sweep {
     private final Engine engine;
     private final Listener listener;
     private volatile boolean stopped;
-    private volatile boolean started;
-    private final Object logGuard = new Object();
-    private AutoLog log = () -> {};
-
     /** Closes the log, once that is open. */
-    private interface AutoLog {
-        void close();
-    }
+    private volatile Runnable closeLog = () -> {};
 
     /** Hears how a sweep goes; called by many threads, one at a time. */
     public interface Listener {
@@ -86,9 +80,7 @@ public final class Sweep {
         List<Run> runs = shard.of(plan.runs());
         Opened opened = RunLog.open(folder.resolve(shard.file()), plan);
         try (RunLog open = opened.log()) {
-            synchronized (logGuard) {
-                log = open::close;
-            }
+            closeLog = open::close;
             Set<String> mine = new HashSet<>();
             runs.forEach(run -> mine.add(key(run.point().index(), run.seed())));
             List<Row> rows = new ArrayList<>();
@@ -105,7 +97,6 @@ public final class Sweep {
             // Run all points with one seed before the next, so that an interrupted sweep has some of every point.
             todo.sort(Comparator.comparingLong(Run::seed));
             listener.begins(rows.size(), runs.size(), opened.content().cut());
-            started = true;
             if (!todo.isEmpty() && !rows.isEmpty()) {
                 repeat(rows.get(0));
             }
@@ -140,13 +131,6 @@ public final class Sweep {
     /** Starts no further run, and closes the file after the row that is being written. Does not wait for runs. */
     public void stop() {
         stopped = true;
-        synchronized (logGuard) {
-            log.close();
-        }
-    }
-
-    /** Returns whether it has got far enough to know what is done, so that resuming makes sense. */
-    public boolean started() {
-        return started;
+        closeLog.run();
     }
 }

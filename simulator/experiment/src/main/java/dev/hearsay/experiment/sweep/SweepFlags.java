@@ -3,7 +3,9 @@ package dev.hearsay.experiment.sweep;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import dev.hearsay.experiment.scenario.ScenarioSource;
 import dev.hearsay.experiment.scenario.Variation;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +79,14 @@ public final class SweepFlags {
             throw new SweepException("one scenario must be given: a file, or a name of 'hearsay sim list'; not "
                     + (words.isEmpty() ? "none" : words.size()));
         }
-        ScenarioSource source = ScenarioSource.of(words.get(0));
+        ScenarioSource source;
+        try {
+            source = ScenarioSource.of(words.get(0));
+        } catch (IllegalArgumentException e) {
+            throw new SweepException(String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            throw new SweepException("cannot read " + words.get(0) + ": " + e);
+        }
         List<Axis> axes = new ArrayList<>();
         for (String text : vary) {
             axes.add(Axis.parse(text));

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.sweep;
 
+import dev.hearsay.experiment.report.StatusLine;
 import dev.hearsay.experiment.sweep.Sweep.Outcome;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -15,9 +16,6 @@ public final class SweepTool {
 
     /** All runs are there; some broke an invariant or an expectation. */
     public static final int FAILED = 2;
-
-    private static final long REDRAW_NANOS = 200_000_000L;
-    private static final long LINE_NANOS = 10_000_000_000L;
 
     private final PrintStream out;
     private final PrintStream err;
@@ -93,8 +91,7 @@ public final class SweepTool {
     private final class Progress implements Sweep.Listener {
         private final Shard shard;
         private ProgressLine line = new ProgressLine(0, 0, 0);
-        private long next;
-        private boolean drawn;
+        private final StatusLine status = new StatusLine(err, terminal, System::nanoTime);
         private boolean begun;
 
         Progress(Shard shard) {
@@ -103,10 +100,8 @@ public final class SweepTool {
 
         @Override
         public synchronized void begins(int kept, int total, boolean cut) {
-            long now = System.nanoTime();
             begun = true;
-            line = new ProgressLine(kept, total, now);
-            next = now + (terminal ? REDRAW_NANOS : LINE_NANOS);
+            line = new ProgressLine(kept, total, System.nanoTime());
             if (cut) {
                 err.println("The last run was not written to its end: it is done again.");
             }
@@ -120,26 +115,11 @@ public final class SweepTool {
         @Override
         public synchronized void ran(Row row) {
             line.ran(row);
-            long now = System.nanoTime();
-            if (now - next < 0) {
-                return;
-            }
-            next = now + (terminal ? REDRAW_NANOS : LINE_NANOS);
-            if (terminal) {
-                err.print("\r" + line.show(now) + "\u001b[K");
-                drawn = true;
-            } else {
-                err.println(line.show(now));
-            }
-            err.flush();
+            status.update(() -> line.show(System.nanoTime()));
         }
 
         synchronized void clear() {
-            if (drawn) {
-                err.print("\r\u001b[K");
-                err.flush();
-                drawn = false;
-            }
+            status.clear();
         }
 
         synchronized void interrupted(Path folder) {

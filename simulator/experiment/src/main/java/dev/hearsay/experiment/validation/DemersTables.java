@@ -1,5 +1,7 @@
 package dev.hearsay.experiment.validation;
 
+import static dev.hearsay.experiment.validation.Trials.mean;
+
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import dev.hearsay.sim.epidemic.Rumor;
@@ -8,7 +10,6 @@ import dev.hearsay.sim.epidemic.RumorVariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.function.ToDoubleFunction;
 
 /** Tables 1 to 3 of Demers et al. 1987. */
 final class DemersTables implements Section {
@@ -92,9 +93,5 @@ final class DemersTables implements Section {
                             new Figure(mean(all, Outcome::lastDelay), paper[3]))));
         }
         return new Table(caption, "published", List.of("k"), List.of("residue", "traffic", "t_avg", "t_last"), rows);
-    }
-
-    private static double mean(List<Outcome> all, ToDoubleFunction<Outcome> figure) {
-        return all.stream().mapToDouble(figure).average().orElse(Double.NaN);
     }
 }

@@ -1,5 +1,7 @@
 package dev.hearsay.experiment.validation;
 
+import static dev.hearsay.experiment.validation.Trials.mean;
+
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import dev.hearsay.sim.epidemic.Broadcast;
@@ -10,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 
 /** Rounds until the last of many members has the news, in each of the four ways, and copies sent. */
 final class RoundsToTheLast implements Section {
@@ -128,9 +129,5 @@ final class RoundsToTheLast implements Section {
             case PUSH_PULL -> loss > 0 ? Double.NaN : Theory.pushPullRounds(n, fanout);
             case PUSH_THEN_PULL -> Double.NaN;
         };
-    }
-
-    private static double mean(List<Outcome> all, ToDoubleFunction<Outcome> figure) {
-        return all.stream().mapToDouble(figure).average().orElse(Double.NaN);
     }
 }

@@ -1,5 +1,7 @@
 package dev.hearsay.experiment.validation;
 
+import static dev.hearsay.experiment.validation.Trials.mean;
+
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.experiment.spread.WriteSpread;
@@ -11,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.ToDoubleFunction;
 
 /** Shared state of the production code in its four modes, beside the models. */
 final class StateInRounds implements Section {
@@ -124,9 +125,5 @@ final class StateInRounds implements Section {
                         new Figure(millis / round, modelRounds),
                         new Figure(copies, limited ? Double.NaN : modelCopies),
                         Figure.of(millis)));
-    }
-
-    private static double mean(List<Broadcast.Outcome> all, ToDoubleFunction<Broadcast.Outcome> figure) {
-        return all.stream().mapToDouble(figure).average().orElse(Double.NaN);
     }
 }

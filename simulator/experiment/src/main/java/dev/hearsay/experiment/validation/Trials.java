@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -95,5 +96,10 @@ public final class Trials implements AutoCloseable {
     @Override
     public void close() {
         pool.shutdown();
+    }
+
+    /** Returns the mean of a figure over the runs; NaN if there is none. */
+    static <T> double mean(List<T> runs, ToDoubleFunction<T> figure) {
+        return runs.stream().mapToDouble(figure).average().orElse(Double.NaN);
     }
 }

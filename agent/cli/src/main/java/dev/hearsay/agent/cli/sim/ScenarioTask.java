@@ -2,17 +2,12 @@ package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
-import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import dev.hearsay.experiment.scenario.ScenarioSource;
 import dev.hearsay.experiment.scenario.Variation;
-import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintStream;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
@@ -20,8 +15,6 @@ import picocli.CommandLine.Parameters;
 
 /** A command that is given a scenario, and what to change in it. */
 abstract class ScenarioTask extends SimTask {
-    /** Longest file that is read, in bytes: more than any scenario that {@link ScenarioFile} takes. */
-    private static final int MAX_BYTES = 8 << 20;
 
     private static final String STANDARD_INPUT = "-";
 
@@ -77,41 +70,17 @@ abstract class ScenarioTask extends SimTask {
 
     /** The scenario that is asked for, with all variations. */
     final Scenario scenario() throws UsageException, IOException {
-        String word = word();
-        boolean ready = !word.equals(STANDARD_INPUT)
-                && !Files.exists(Path.of(word))
-                && ReadyScenarios.names().contains(word);
-        return ready
-                ? ScenarioFile.read(word + ".yaml", ReadyScenarios.file(word), variations())
-                : ScenarioFile.read(word.equals(STANDARD_INPUT) ? "standard input" : word, text(word), variations());
+        ScenarioSource source = source(word());
+        return ScenarioFile.read(source.name(), source.text(), variations());
     }
 
-    private String text(String word) throws IOException, UsageException {
-        if (word.equals(STANDARD_INPUT)) {
-            return text("standard input", System.in);
-        }
-        Path file = Path.of(word);
-        if (!Files.exists(file)) {
-            throw new UsageException("there is no file '" + word
-                    + "', and no scenario of that name comes with Hearsay: " + "see 'hearsay sim list'");
-        }
-        if (Files.isDirectory(file)) {
-            throw new UsageException("'" + word + "' is a folder: a file is needed");
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            return text(word, in);
-        }
-    }
-
-    private static String text(String name, InputStream in) throws IOException, UsageException {
-        byte[] bytes = in.readNBytes(MAX_BYTES + 1);
-        if (bytes.length > MAX_BYTES) {
-            throw new UsageException(name + " is longer than " + MAX_BYTES + " bytes: that is no scenario");
-        }
+    private static ScenarioSource source(String word) throws IOException, UsageException {
         try {
-            return UnicodeText.decode(bytes);
-        } catch (CharacterCodingException e) {
-            throw new UsageException(name + " is not UTF-8, nor UTF-16: a scenario is a YAML file");
+            return word.equals(STANDARD_INPUT)
+                    ? ScenarioSource.read("standard input", System.in)
+                    : ScenarioSource.of(word);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(String.valueOf(e.getMessage()));
         }
     }
 

@@ -72,26 +72,21 @@ final class SimCompareCommand extends SimTask {
     }
 
     @Override
-    int run() throws UsageException {
+    int run() throws UsageException, SweepException, CompareException {
         boolean json = FlagValues.json(format);
         if (places.size() != 2) {
             throw new UsageException("two results must be given, what was before and what is after; not "
                     + (places.isEmpty() ? "none" : places.size()));
         }
         double share = share();
-        try {
-            Set<String> chosen = metrics.isEmpty() ? Set.of() : new TreeSet<>(SweepTable.metrics(metrics));
-            Comparison comparison = Comparison.of(
-                    ComparedResult.read(Path.of(places.get(0))),
-                    ComparedResult.read(Path.of(places.get(1))),
-                    chosen,
-                    share);
-            out.print(json ? ComparisonJson.show(comparison) : ComparisonText.show(comparison));
-            return comparison.worse() ? FAILED : PASSED;
-        } catch (CompareException | SweepException e) {
-            String.valueOf(e.getMessage()).lines().forEach(line -> err.println("Error: " + line));
-            return BAD_INPUT;
-        }
+        Set<String> chosen = metrics.isEmpty() ? Set.of() : new TreeSet<>(SweepTable.metrics(metrics));
+        Comparison comparison = Comparison.of(
+                ComparedResult.read(Path.of(places.get(0))),
+                ComparedResult.read(Path.of(places.get(1))),
+                chosen,
+                share);
+        out.print(json ? ComparisonJson.show(comparison) : ComparisonText.show(comparison));
+        return comparison.worse() ? FAILED : PASSED;
     }
 
     private double share() throws UsageException {

@@ -8,6 +8,7 @@ import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.Runner;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.run.Metric.Unit;
+import dev.hearsay.experiment.sweep.LocalEngine;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.PrintStream;
@@ -50,7 +51,6 @@ final class SimFuzzCommand extends SimTask {
     static final int MOST_RUNS = 1_000_000_000;
     private static final int DEFAULT_RUNS = 1_000;
     private static final int MOST_MINUTES = 100_000;
-    private static final int MOST_THREADS = 1_024;
 
     /** A seed that can be typed. */
     private static final int SEEDS = 1_000_000;
@@ -176,7 +176,7 @@ final class SimFuzzCommand extends SimTask {
                 FlagValues.number("-members", members, RandomScenario.FEWEST, RandomScenario.MOST),
                 threads.isEmpty()
                         ? Runtime.getRuntime().availableProcessors()
-                        : FlagValues.number("-threads", threads, 1, MOST_THREADS),
+                        : FlagValues.number("-threads", threads, 1, LocalEngine.MAX_THREADS),
                 keepGoing,
                 workloads());
     }

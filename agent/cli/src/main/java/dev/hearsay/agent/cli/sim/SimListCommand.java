@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli.sim;
 
+import dev.hearsay.agent.cli.Columns;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
 import dev.hearsay.agent.lean.GoJson;
@@ -7,7 +8,6 @@ import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,22 +66,9 @@ final class SimListCommand extends SimTask {
                 scenario.members().count(),
                 Durations.text(scenario.duration()));
         // What a scenario is about is told in its first sentence.
-        List<String> lines = wrap(scenario.about().replaceFirst("(?s)(?<=[.])\\s.*", ""), WIDTH - head.length());
+        List<String> lines =
+                Columns.wrap(scenario.about().replaceFirst("(?s)(?<=[.])\\s.*", ""), WIDTH - head.length());
         out.println(head + lines.get(0));
         lines.stream().skip(1).forEach(line -> out.println(" ".repeat(head.length()) + line));
-    }
-
-    private static List<String> wrap(String text, int width) {
-        List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder();
-        for (String word : text.strip().split("\\s+")) {
-            if (line.length() > 0 && line.length() + 1 + word.length() > width) {
-                lines.add(line.toString());
-                line.setLength(0);
-            }
-            line.append(line.length() == 0 ? "" : " ").append(word);
-        }
-        lines.add(line.toString());
-        return lines;
     }
 }

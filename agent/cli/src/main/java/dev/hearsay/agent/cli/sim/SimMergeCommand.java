@@ -66,7 +66,7 @@ final class SimMergeCommand extends SimTask {
     }
 
     @Override
-    int run() throws UsageException, IOException {
+    int run() throws UsageException, IOException, SweepException {
         if (places.isEmpty()) {
             throw new UsageException("the folders of the shards must be given");
         }
@@ -74,24 +74,19 @@ final class SimMergeCommand extends SimTask {
         if (folder.isEmpty() && !one) {
             throw new UsageException("-out must be given: the folder where the results go");
         }
-        try {
-            List<String> shown = metrics.isEmpty() ? List.of() : SweepTable.metrics(metrics);
-            Merged merged = ShardMerge.of(places.stream().map(Path::of).toList());
-            merged.notes().forEach(note -> err.println("Note: " + note + "."));
-            String missing = merged.missing();
-            if (!missing.isEmpty()) {
-                err.println((partial ? "Note: " : "Error: ") + missing);
-                if (!partial) {
-                    err.println("Run their shards, or take -partial to go on without them.");
-                    return BAD_INPUT;
-                }
+        List<String> shown = metrics.isEmpty() ? List.of() : SweepTable.metrics(metrics);
+        Merged merged = ShardMerge.of(places.stream().map(Path::of).toList());
+        merged.notes().forEach(note -> err.println("Note: " + note + "."));
+        String missing = merged.missing();
+        if (!missing.isEmpty()) {
+            err.println((partial ? "Note: " : "Error: ") + missing);
+            if (!partial) {
+                err.println("Run their shards, or take -partial to go on without them.");
+                return BAD_INPUT;
             }
-            Path target = Path.of(folder.isEmpty() ? places.get(0) : folder);
-            Files.createDirectories(target);
-            return new SweepTool(out, err, Terminal.err()).finish(target, merged.results(), shown);
-        } catch (SweepException e) {
-            String.valueOf(e.getMessage()).lines().forEach(line -> err.println("Error: " + line));
-            return BAD_INPUT;
         }
+        Path target = Path.of(folder.isEmpty() ? places.get(0) : folder);
+        Files.createDirectories(target);
+        return new SweepTool(out, err, Terminal.err()).finish(target, merged.results(), shown);
     }
 }

@@ -66,16 +66,13 @@ final class SimSweepCommand extends SimTask {
     }
 
     @Override
-    int run() throws UsageException, IOException {
+    int run() throws UsageException, IOException, SweepException {
         try {
             return switch (engine) {
                 case "local" -> local();
                 case "spark" -> spark();
                 default -> throw UsageException.invalid("-engine", engine, "must be local or spark");
             };
-        } catch (SweepException e) {
-            String.valueOf(e.getMessage()).lines().forEach(line -> err.println("Error: " + line));
-            return BAD_INPUT;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return BAD_INPUT;

@@ -2,8 +2,9 @@ package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.cli.CliCommand;
 import dev.hearsay.agent.cli.UsageException;
-import dev.hearsay.experiment.report.ResultException;
+import dev.hearsay.experiment.compare.CompareException;
 import dev.hearsay.experiment.scenario.ScenarioException;
+import dev.hearsay.experiment.sweep.SweepException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.AccessDeniedException;
@@ -27,16 +28,14 @@ abstract class SimTask extends CliCommand {
     }
 
     /** Does it; returns the exit code. */
-    abstract int run() throws UsageException, IOException;
+    abstract int run() throws UsageException, IOException, SweepException, CompareException;
 
     @Override
     public final Integer call() throws UsageException {
         try {
             return run();
-        } catch (ScenarioException e) {
+        } catch (ScenarioException | SweepException | CompareException e) {
             String.valueOf(e.getMessage()).lines().forEach(line -> err.println("Error: " + line));
-        } catch (ResultException e) {
-            err.println("Error: " + e.getMessage());
         } catch (IOException e) {
             err.println("Error: " + reason(e));
         } catch (OutOfMemoryError e) {

@@ -3,6 +3,7 @@ package dev.hearsay.agent.cli.sim;
 import dev.hearsay.agent.Terminal;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.experiment.sweep.LocalEngine;
 import dev.hearsay.experiment.validation.Section;
 import dev.hearsay.experiment.validation.Trials;
 import dev.hearsay.experiment.validation.Validation;
@@ -35,7 +36,6 @@ import picocli.CommandLine.Option;
             "  hearsay sim validate --summary --out docs/validation.md"
         })
 final class SimValidateCommand extends SimTask {
-    private static final int MAX_THREADS = 1_024;
     private static final long DEFAULT_SEED = 1;
 
     @Option(
@@ -79,7 +79,7 @@ final class SimValidateCommand extends SimTask {
     int run() throws UsageException, IOException {
         List<Section> sections = sections();
         long number = FlagValues.seed("-seed", seed);
-        int atOnce = FlagValues.number("-threads", threads, 1, MAX_THREADS);
+        int atOnce = FlagValues.number("-threads", threads, 1, LocalEngine.MAX_THREADS);
         String page;
         try (ValidationLine line = new ValidationLine(err, Terminal.err(), sections.size(), System::nanoTime);
                 Trials trials = new Trials(quick, number, atOnce, line)) {
