@@ -14,4 +14,11 @@ public final class DaemonThreads {
             return thread;
         };
     }
+
+    /** Starts a daemon thread with this name. */
+    public static Thread start(String name, Runnable task) {
+        Thread thread = named(name).newThread(task);
+        thread.start();
+        return thread;
+    }
 }

@@ -117,19 +117,6 @@ final class Lifecycle {
         return future.isDone();
     }
 
-    /** Sleeps for this time, or until the agent is stopping. */
-    void pause(Duration time) {
-        try {
-            stop.get(time.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException e) {
-            return;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("never completed exceptionally", e);
-        }
-    }
-
     /**
      * Waits for a reason to stop, and then leaves or announces a restart. The caller closes the cluster.
      *

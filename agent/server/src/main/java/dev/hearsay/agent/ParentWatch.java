@@ -11,9 +11,7 @@ final class ParentWatch {
     private ParentWatch() {}
 
     static void start(Lifecycle lifecycle) {
-        Thread thread = new Thread(() -> watch(lifecycle), "parent-watch");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("parent-watch", () -> watch(lifecycle));
     }
 
     private static void watch(Lifecycle lifecycle) {

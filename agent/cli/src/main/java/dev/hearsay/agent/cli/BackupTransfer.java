@@ -6,15 +6,14 @@ import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
 import dev.hearsay.node.file.AtomicFile;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
@@ -97,10 +96,7 @@ final class BackupTransfer {
     }
 
     private IOException explained(FileSystemException e, String ifMissing) {
-        String why = e instanceof NoSuchFileException
-                ? ifMissing
-                : e instanceof AccessDeniedException ? "permission denied" : e.getReason();
-        return new IOException(file + ": " + why, e);
+        return new IOException(file + ": " + FileErrors.reason(e, ifMissing), e);
     }
 
     /**

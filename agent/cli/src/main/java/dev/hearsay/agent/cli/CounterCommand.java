@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.http.json.Schemas.object;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -8,9 +10,7 @@ import dev.hearsay.api.StateType;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -74,10 +74,7 @@ final class CounterCommand extends SharedCommand {
                 ? state.count(name, amount).number()
                 : state.get(StateType.COUNTER, name).number();
         if (json) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("counter", name);
-            all.put("value", value);
-            out.println(GoJson.show(all));
+            out.println(GoJson.show(object("counter", name, "value", value)));
         } else {
             out.println(value);
         }

@@ -1,18 +1,14 @@
 package dev.hearsay.agent.cli;
 
-import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
 import dev.hearsay.api.StateType;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -94,7 +90,7 @@ final class MapCommand extends ValueCommand {
         String map = arg(0);
         String key = arg(1);
         return switch (verb()) {
-            case "list" -> list(state, map);
+            case "list" -> showEntries(state, StateType.MAP, map, "map", "entries");
             case "get" -> get(map, key, state.mapValue(map, key));
             case "put" -> {
                 state.put(map, key, value, timeToLive);
@@ -112,33 +108,6 @@ final class MapCommand extends ValueCommand {
         if (!found.found()) {
             return missing("There is no '" + ValueText.cell(key) + "' in map '" + map + "'");
         }
-        byte[] there = found.values().get(0);
-        if (json) {
-            out.println(GoJson.show(entry(key.getBytes(StandardCharsets.UTF_8), there)));
-        } else {
-            showValue(there);
-        }
-        return 0;
-    }
-
-    private int list(StateClient state, String map) throws IOException, RpcException {
-        List<List<String>> rows = new ArrayList<>();
-        List<Object> entries = new ArrayList<>();
-        state.list(StateType.MAP, map, item -> {
-            if (json) {
-                entries.add(entry(item.bytes("Key"), item.bytes("Value")));
-            } else {
-                rows.add(List.of(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value"))));
-            }
-        });
-        if (json) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("map", map);
-            all.put("entries", entries);
-            out.println(GoJson.show(all));
-        } else if (!rows.isEmpty()) {
-            out.println(Columns.align(rows));
-        }
-        return 0;
+        return showEntry(key, found.values().get(0));
     }
 }

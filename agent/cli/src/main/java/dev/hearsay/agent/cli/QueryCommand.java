@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.http.json.Schemas.object;
+
 import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
@@ -11,7 +13,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -146,11 +147,8 @@ final class QueryCommand extends ClientCommand {
                 answers.put(item.text("From"), item.text("Payload"));
             }
         }
-        Map<String, Object> all = new LinkedHashMap<>();
         // Serf prints null, not an empty list; scripts know it.
-        all.put("Acks", acks.isEmpty() ? GoJson.NULL : acks);
-        all.put("Responses", answers);
-        out.println(GoJson.show(all));
+        out.println(GoJson.show(object("Acks", acks.isEmpty() ? GoJson.NULL : acks, "Responses", answers)));
         return 0;
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.DaemonThreads;
 import java.io.FileDescriptor;
 import java.lang.reflect.Method;
 
@@ -31,9 +32,7 @@ final class ReaderWatch {
     /** Starts a thread that runs the action once the output's reader has gone. */
     static ReaderWatch start(FileDescriptor output, Runnable action) {
         ReaderWatch watch = new ReaderWatch(output, action);
-        Thread thread = new Thread(watch::run, "reader-watch");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("reader-watch", watch::run);
         return watch;
     }
 

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.http.json.Schemas.object;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -9,9 +11,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -96,10 +96,7 @@ final class RegisterCommand extends ValueCommand {
         if (json) {
             List<Object> list = new ArrayList<>();
             values.forEach(each -> list.add(value(each)));
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("register", name);
-            all.put("values", list);
-            out.println(GoJson.show(all));
+            out.println(GoJson.show(object("register", name, "values", list)));
             return values.isEmpty() ? 1 : 0;
         }
         if (values.isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.http.json.Schemas.object;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -9,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -115,10 +116,7 @@ final class SetCommand extends ValueCommand {
             }
         });
         if (json) {
-            Map<String, Object> all = new LinkedHashMap<>();
-            all.put("set", set);
-            all.put("elements", elements);
-            out.println(GoJson.show(all));
+            out.println(GoJson.show(object("set", set, "elements", elements)));
         }
         return 0;
     }

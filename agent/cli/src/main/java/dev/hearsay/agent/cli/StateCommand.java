@@ -1,6 +1,5 @@
 package dev.hearsay.agent.cli;
 
-import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMap;
@@ -9,7 +8,6 @@ import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateType;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -136,7 +134,8 @@ final class StateCommand extends ValueCommand {
         StateClient state = agent.state();
         String key = arg(0);
         return switch (verb()) {
-            case "list" -> memberFlag.isEmpty() ? list(state) : facts(state);
+            case "list" ->
+                memberFlag.isEmpty() ? list(state) : showEntries(state, StateType.FACT, memberFlag, "member", "facts");
             case "get" -> get(key, state.fact(memberFlag, key));
             case "put" -> {
                 state.say(key, value);
@@ -161,27 +160,7 @@ final class StateCommand extends ValueCommand {
             String who = memberFlag.isEmpty() ? "The agent's member" : "Member '" + ValueText.cell(memberFlag) + "'";
             return missing(who + " does not say '" + ValueText.cell(key) + "', or is not known");
         }
-        byte[] said = found.values().get(0);
-        if (json) {
-            out.println(GoJson.show(entry(key.getBytes(StandardCharsets.UTF_8), said)));
-        } else {
-            showValue(said);
-        }
-        return 0;
-    }
-
-    private int facts(StateClient state) throws IOException, RpcException {
-        List<List<String>> rows = new ArrayList<>();
-        List<Object> facts = new ArrayList<>();
-        state.list(StateType.FACT, memberFlag, item -> {
-            rows.add(List.of(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value"))));
-            facts.add(entry(item.bytes("Key"), item.bytes("Value")));
-        });
-        Map<String, Object> all = new LinkedHashMap<>();
-        all.put("member", memberFlag);
-        all.put("facts", facts);
-        show(rows, all);
-        return 0;
+        return showEntry(key, found.values().get(0));
     }
 
     private int list(StateClient state) throws IOException, RpcException {
@@ -225,13 +204,5 @@ final class StateCommand extends ValueCommand {
         });
         show(rows, all);
         return 0;
-    }
-
-    private void show(List<List<String>> rows, Map<String, Object> all) {
-        if (json) {
-            out.println(GoJson.show(all));
-        } else if (!rows.isEmpty()) {
-            out.println(Columns.align(rows));
-        }
     }
 }

@@ -1,5 +1,11 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.http.json.Schemas.object;
+
+import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.agent.rpc.StateClient;
+import dev.hearsay.api.StateType;
 import dev.hearsay.core.state.StateConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -122,5 +129,45 @@ abstract class ValueCommand extends SharedCommand {
         ValueText.put(entry, "key", key, false);
         ValueText.put(entry, "value", value, base64Flag);
         return entry;
+    }
+
+    /** Prints a key's value alone, or both as JSON. */
+    final int showEntry(String key, byte[] value) throws IOException {
+        if (json) {
+            out.println(GoJson.show(entry(key.getBytes(StandardCharsets.UTF_8), value)));
+        } else {
+            showValue(value);
+        }
+        return 0;
+    }
+
+    /**
+     * Prints all keys of a map, or all facts of a member, with their values.
+     *
+     * @param nameField the field of the JSON that has the collection's name
+     * @param listField the field that has its entries
+     */
+    final int showEntries(StateClient state, StateType type, String name, String nameField, String listField)
+            throws IOException, RpcException {
+        List<List<String>> rows = new ArrayList<>();
+        List<Object> entries = new ArrayList<>();
+        state.list(type, name, item -> {
+            if (json) {
+                entries.add(entry(item.bytes("Key"), item.bytes("Value")));
+            } else {
+                rows.add(List.of(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value"))));
+            }
+        });
+        show(rows, object(nameField, name, listField, entries));
+        return 0;
+    }
+
+    /** Prints the rows as a table, or the object as JSON. */
+    final void show(List<List<String>> rows, Map<String, Object> object) {
+        if (json) {
+            out.println(GoJson.show(object));
+        } else if (!rows.isEmpty()) {
+            out.println(Columns.align(rows));
+        }
     }
 }

@@ -1,9 +1,8 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.PlainText;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import dev.hearsay.agent.http.json.JsonBytes;
+import dev.hearsay.core.Bytes;
 import java.util.Base64;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -14,14 +13,7 @@ final class ValueText {
 
     /** Decodes the bytes as UTF-8; null if they are malformed. */
     static @Nullable String text(byte[] bytes) {
-        try {
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
-        } catch (CharacterCodingException e) {
-            return null;
-        }
+        return JsonBytes.text(Bytes.of(bytes));
     }
 
     static String base64(byte[] bytes) {

@@ -3,6 +3,7 @@ package dev.hearsay.agent.demo;
 import dev.hearsay.agent.Browser;
 import dev.hearsay.agent.CommandName;
 import dev.hearsay.agent.Signals;
+import dev.hearsay.agent.Terminal;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -42,7 +43,7 @@ public final class Demo {
     public Demo(DemoSettings settings, PrintStream out, PrintStream err) {
         this.settings = settings;
         this.err = err;
-        this.screen = new Screen(out, Screen.isTerminal());
+        this.screen = new Screen(out, Terminal.out());
     }
 
     /** Tells the story; returns the exit code. */

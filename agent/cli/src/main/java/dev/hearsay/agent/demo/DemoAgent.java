@@ -1,5 +1,6 @@
 package dev.hearsay.agent.demo;
 
+import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.Main;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -158,7 +159,7 @@ final class DemoAgent {
     void ask(String query, BiConsumer<String, String> onAnswer) throws IOException, RpcException {
         try (RpcClient client = RpcClient.connect(rpc, "")) {
             client.query(QueryRequest.named(query));
-            for (RpcMap item = client.next(); !item.text("Type").equals("done"); item = client.next()) {
+            for (RpcMap item = client.nextAnswer(); item != null; item = client.nextAnswer()) {
                 if (item.text("Type").equals("response")) {
                     onAnswer.accept(item.text("From"), new String(item.bytes("Payload"), StandardCharsets.UTF_8));
                 }
@@ -198,9 +199,7 @@ final class DemoAgent {
         }
         connection = client;
         view.appear(name, believed);
-        Thread thread = new Thread(() -> hear(client), "demo-" + name);
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("demo-" + name, () -> hear(client));
     }
 
     private void hear(RpcClient client) {

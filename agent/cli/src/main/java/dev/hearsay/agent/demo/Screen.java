@@ -1,6 +1,5 @@
 package dev.hearsay.agent.demo;
 
-import dev.hearsay.agent.Terminal;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.function.Supplier;
@@ -18,11 +17,6 @@ final class Screen {
     Screen(PrintStream out, boolean terminal) {
         this.out = out;
         this.terminal = terminal;
-    }
-
-    /** Returns whether standard output is a terminal that can move its cursor. */
-    static boolean isTerminal() {
-        return Terminal.out();
     }
 
     boolean terminal() {

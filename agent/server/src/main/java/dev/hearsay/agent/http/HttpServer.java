@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http;
 
+import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.http.figures.PrometheusMetrics;
 import dev.hearsay.agent.http.routes.AllRoutes;
 import dev.hearsay.agent.http.routes.HttpContext;
@@ -75,9 +76,7 @@ public final class HttpServer implements AutoCloseable {
     static HttpServer start(InetSocketAddress at, Cluster cluster, RunningAgent agent, HttpLimits limits)
             throws IOException {
         HttpServer server = new HttpServer(HttpListener.bind(at, limits.connections()), cluster, agent, limits);
-        Thread thread = new Thread(server::serve, "http-start");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("http-start", server::serve);
         return server;
     }
 

@@ -11,18 +11,11 @@ public final class ConsoleLog implements AutoCloseable {
     /** How many lines wait for a slow console. */
     static final int QUEUE = 4096;
 
-    private static final int CLOSE_MILLIS = 500;
-
     private final LogQueue queue = new LogQueue(QUEUE);
     private final PrintStream out;
-    private final Supplier<LogLevel> least;
-    private final Thread thread;
 
-    private ConsoleLog(PrintStream out, Supplier<LogLevel> least) {
+    private ConsoleLog(PrintStream out) {
         this.out = out;
-        this.least = least;
-        this.thread = new Thread(this::run, "console-log");
-        this.thread.setDaemon(true);
     }
 
     /**
@@ -31,27 +24,15 @@ public final class ConsoleLog implements AutoCloseable {
      * @param least from which level on; asked for each line, and must not block
      */
     public static ConsoleLog start(LogRing ring, Supplier<LogLevel> least, PrintStream out) {
-        ConsoleLog console = new ConsoleLog(out, least);
-        ring.subscribe(console::offer);
-        console.thread.start();
+        ConsoleLog console = new ConsoleLog(out);
+        console.queue.start(ring, least, "console-log", console::run);
         return console;
     }
 
     /** Prints what is queued and stops; gives up after half a second if the console does not take it. */
     @Override
     public void close() {
-        queue.close();
-        try {
-            thread.join(CLOSE_MILLIS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void offer(LogLine line) {
-        if (line.level().compareTo(least.get()) >= 0) {
-            queue.offer(line);
-        }
+        queue.drain();
     }
 
     private void run() {

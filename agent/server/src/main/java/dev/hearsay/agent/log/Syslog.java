@@ -54,18 +54,13 @@ public final class Syslog implements AutoCloseable {
     private final LogQueue queue = new LogQueue(QUEUE);
     private final List<String> command;
     private final int facility;
-    private final Supplier<LogLevel> least;
-    private final Thread thread;
     private @Nullable Process process;
     private @Nullable BufferedWriter out;
     private long started;
 
-    private Syslog(List<String> command, int facility, Supplier<LogLevel> least) {
+    private Syslog(List<String> command, int facility) {
         this.command = command;
         this.facility = facility;
-        this.least = least;
-        this.thread = new Thread(this::run, "syslog");
-        this.thread.setDaemon(true);
     }
 
     /** Returns whether syslog has a facility of that name, in capitals. */
@@ -94,10 +89,9 @@ public final class Syslog implements AutoCloseable {
 
     static Syslog start(LogRing ring, List<String> command, String facility, Supplier<LogLevel> least)
             throws IOException {
-        Syslog syslog = new Syslog(command, FACILITIES.getOrDefault(facility, 16), least);
+        Syslog syslog = new Syslog(command, FACILITIES.getOrDefault(facility, 16));
         syslog.open();
-        ring.subscribe(syslog::offer);
-        syslog.thread.start();
+        syslog.queue.start(ring, least, "syslog", syslog::run);
         return syslog;
     }
 
@@ -119,18 +113,7 @@ public final class Syslog implements AutoCloseable {
     /** Sends what is queued, for half a second at most. */
     @Override
     public void close() {
-        queue.close();
-        try {
-            thread.join(500);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void offer(LogLine line) {
-        if (line.level().compareTo(least.get()) >= 0) {
-            queue.offer(line);
-        }
+        queue.drain();
     }
 
     private void run() {

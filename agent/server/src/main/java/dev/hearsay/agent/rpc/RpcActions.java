@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -255,13 +255,6 @@ final class RpcActions {
 
     /** Returns a failure's message. */
     static String reason(Throwable failure) {
-        return String.valueOf(cause(failure).getMessage());
-    }
-
-    /** Unwraps a failure from the exceptions that futures put around it. */
-    static Throwable cause(Throwable failure) {
-        boolean wrapped = failure instanceof ExecutionException || failure instanceof CompletionException;
-        Throwable cause = failure.getCause();
-        return wrapped && cause != null ? cause(cause) : failure;
+        return String.valueOf(Causes.unwrap(failure).getMessage());
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.agent.rpc;
 import dev.hearsay.agent.lean.MsgpackOutput;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.membership.IpText;
+import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -153,8 +154,7 @@ public record RpcMember(
 
     /** Returns {@code ip:port} as Serf prints it, with an IPv6 address in brackets. */
     public String address() {
-        String host = host();
-        return host.indexOf(':') < 0 ? host + ":" + port : "[" + host + "]:" + port;
+        return new HostPort(host(), port).toString();
     }
 
     /** Returns the IP address as text. Like Go, and unlike Java, it leaves out the longest run of zeros in IPv6. */

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
@@ -115,9 +116,7 @@ public final class RpcServer implements AutoCloseable {
         Figures figures = new Figures();
         RpcState state = new RpcState(cluster, figures);
         RpcServer server = new RpcServer(listener, new Context(cluster, log, authKey, host, figures, state));
-        Thread acceptor = new Thread(server::accept, "rpc-accept");
-        acceptor.setDaemon(true);
-        acceptor.start();
+        DaemonThreads.start("rpc-accept", server::accept);
         return server;
     }
 
@@ -176,17 +175,13 @@ public final class RpcServer implements AutoCloseable {
         socket.setTcpNoDelay(true);
         RpcSession session = new RpcSession(socket, context);
         sessions.add(session);
-        Thread thread = new Thread(
-                () -> {
-                    try {
-                        session.run();
-                    } finally {
-                        sessions.remove(session);
-                    }
-                },
-                "rpc-client-" + peer(socket));
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.start("rpc-client-" + peer(socket), () -> {
+            try {
+                session.run();
+            } finally {
+                sessions.remove(session);
+            }
+        });
     }
 
     private static String peer(Socket socket) {

@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
@@ -289,7 +290,7 @@ final class RpcState {
         if (failure.isEmpty()) {
             return write.join();
         }
-        Throwable cause = RpcActions.cause(failure.get());
+        Throwable cause = Causes.unwrap(failure.get());
         if (cause instanceof IllegalArgumentException limit) {
             throw limit;
         }

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.DaemonThreads;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -64,8 +65,7 @@ final class SendQueue implements Runnable {
         this.sink = sink;
         this.dropped = dropped;
         this.gap = gap;
-        this.thread = new Thread(this, name);
-        this.thread.setDaemon(true);
+        this.thread = DaemonThreads.named(name).newThread(this);
     }
 
     /** Begins to send, starting with what was offered before. */

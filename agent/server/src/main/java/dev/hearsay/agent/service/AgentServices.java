@@ -1,6 +1,7 @@
 package dev.hearsay.agent.service;
 
 import dev.hearsay.HearsayException;
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
@@ -76,7 +77,7 @@ public final class AgentServices implements Services, AutoCloseable {
         try {
             run(() -> registrar().start(configured)).join();
         } catch (CompletionException e) {
-            throw new HearsayException(String.valueOf(Registrar.cause(e).getMessage()), e);
+            throw new HearsayException(String.valueOf(Causes.unwrap(e).getMessage()), e);
         }
     }
 
@@ -238,7 +239,7 @@ public final class AgentServices implements Services, AutoCloseable {
             try {
                 result.complete(change.get());
             } catch (RuntimeException e) {
-                result.completeExceptionally(Registrar.cause(e));
+                result.completeExceptionally(Causes.unwrap(e));
             }
         });
         return result;

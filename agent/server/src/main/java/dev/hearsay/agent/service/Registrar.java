@@ -1,5 +1,6 @@
 package dev.hearsay.agent.service;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.service.SavedServices.Entry;
 import dev.hearsay.agent.service.SavedServices.Report;
 import dev.hearsay.api.service.Check;
@@ -18,7 +19,6 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -350,18 +350,13 @@ final class Registrar {
                 step.run();
                 return null;
             } catch (CompletionException | IllegalArgumentException e) {
-                Throwable cause = cause(e);
+                Throwable cause = Causes.unwrap(e);
                 if (!(cause instanceof StateOverrun overrun) || tries == MAX_TRIES) {
                     return subject(serviceId) + ": " + cause.getMessage();
                 }
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(overrun.retryAfterMillis()));
             }
         }
-    }
-
-    /** Unwraps the failure of a future. */
-    static Throwable cause(RuntimeException e) {
-        return e instanceof CompletionException ? Objects.requireNonNullElse(e.getCause(), e) : e;
     }
 
     private boolean isFromClient(String serviceId, String checkId) {

@@ -9,10 +9,9 @@ import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -217,12 +216,8 @@ final class SavedServices implements AutoCloseable {
         }
     }
 
-    /** The message of these exceptions is only a path. */
     private static String reason(IOException e) {
-        if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        }
-        return e instanceof NoSuchFileException ? "its folder does not exist" : String.valueOf(e.getMessage());
+        return FileErrors.reason(e, "its folder does not exist");
     }
 
     @Override

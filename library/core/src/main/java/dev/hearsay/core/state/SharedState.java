@@ -90,11 +90,6 @@ public final class SharedState {
         ownFacts = new OwnFacts(self, context);
     }
 
-    /** Returns whether this node takes part in shared state. */
-    public boolean enabled() {
-        return config.enabled();
-    }
-
     /** Starts the exchanges, and overrides any restored facts of this member's earlier processes. */
     public void start(long now, Outbox out) {
         if (!config.enabled()) {

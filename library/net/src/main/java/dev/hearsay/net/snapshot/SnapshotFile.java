@@ -2,12 +2,10 @@ package dev.hearsay.net.snapshot;
 
 import dev.hearsay.HearsayException;
 import dev.hearsay.core.Address;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -277,14 +275,6 @@ public final class SnapshotFile {
     }
 
     private static String reason(IOException e) {
-        if (e instanceof NoSuchFileException) {
-            return "its directory does not exist";
-        } else if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        } else if (e instanceof ClosedByInterruptException) {
-            return "the thread that starts the node was interrupted";
-        }
-        String reason = e instanceof FileSystemException known ? known.getReason() : e.getMessage();
-        return reason == null ? e.toString() : reason;
+        return FileErrors.reason(e, "its directory does not exist");
     }
 }

@@ -1,14 +1,11 @@
 package dev.hearsay.net.store;
 
+import dev.hearsay.node.file.FileErrors;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.ClosedByInterruptException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +46,6 @@ final class DiskFault {
     }
 
     private static String words(IOException e) {
-        if (e instanceof ClosedByInterruptException) {
-            return "the thread that used it was interrupted";
-        } else if (e instanceof AccessDeniedException) {
-            return "permission denied";
-        } else if (e instanceof NoSuchFileException) {
-            return "there is no such file";
-        }
-        String reason = e instanceof FileSystemException known ? known.getReason() : e.getMessage();
-        return reason == null ? e.toString() : reason;
+        return FileErrors.reason(e, "there is no such file");
     }
 }

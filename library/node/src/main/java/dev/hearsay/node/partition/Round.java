@@ -151,9 +151,7 @@ final class Round {
             List<Copy> holders = found.stream()
                     .filter(copy -> copy.item().active() && !copy.item().reserved())
                     .toList();
-            holders.stream()
-                    .reduce((best, other) ->
-                            other.item().lineage().beats(best.item().lineage()) ? other : best)
+            best(holders)
                     .ifPresent(best -> holders.stream()
                             .filter(holder -> !holder.equals(best))
                             .forEach(holder -> beaten.computeIfAbsent(holder.member(), any -> new ArrayList<>())
@@ -163,6 +161,13 @@ final class Round {
         beaten.forEach((member, items) -> {
             var unused = peers.inventory(member, new Inventory(map, items));
         });
+    }
+
+    /** Returns the copy whose state survives: that with the best lineage, and the first among equals. */
+    private static Optional<Copy> best(List<Copy> copies) {
+        return copies.stream()
+                .reduce((best, other) ->
+                        other.item().lineage().beats(best.item().lineage()) ? other : best);
     }
 
     private IllegalStateException stillMoving(List<Inventory.Item> wanted) {
@@ -190,14 +195,16 @@ final class Round {
                     new IllegalStateException(unasked + " may still hold partitions, and cannot be asked"));
         }
         // Every copy is released, and the one with the best lineage becomes the state.
-        Lineage best = holdings.item(partition).lineage();
+        Lineage own = holdings.item(partition).lineage();
+        Optional<Copy> winner =
+                best(copies(partition)).filter(copy -> copy.item().lineage().beats(own));
         CompletableFuture<byte[]> state = holdings.release(partition);
         for (Copy copy : copies(partition)) {
-            boolean better = copy.item().lineage().beats(best);
-            best = better ? copy.item().lineage() : best;
+            boolean wins = winner.filter(copy::equals).isPresent();
             state = state.thenCombine(
-                    transfers.take(copy.member(), map, copy.item()), (kept, taken) -> better ? taken : kept);
+                    transfers.take(copy.member(), map, copy.item()), (kept, taken) -> wins ? taken : kept);
         }
+        Lineage best = winner.map(copy -> copy.item().lineage()).orElse(own);
         Lineage lineage = best.equals(Lineage.NONE) ? new Lineage(host.loop().wallMillis(), 0) : best.next();
         return state.thenAccept(bytes -> {
             if (!cancelled) {

@@ -1,12 +1,12 @@
 package dev.hearsay.agent.consul.http;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.StateOverrun;
 import java.io.IOException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,10 +16,8 @@ final class Failures {
 
     private Failures() {}
 
-    static Reply reply(Throwable failure) {
-        if (failure instanceof CompletionException && failure.getCause() != null) {
-            return reply(failure.getCause());
-        }
+    static Reply reply(Throwable thrown) {
+        Throwable failure = Causes.unwrap(thrown);
         if (failure instanceof Refusal refusal) {
             return refusal.reply();
         }

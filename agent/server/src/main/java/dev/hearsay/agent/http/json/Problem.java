@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http.json;
 
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,15 @@ public final class Problem extends Exception {
     /** Returns a 400 for a field or a parameter. */
     public static Problem invalid(String field, String rule) {
         return new Problem(400, "invalid_field", field + ": " + rule, field);
+    }
+
+    /** Returns what the parser makes of a field. The message of its {@link IllegalArgumentException} is the broken rule. */
+    public static <T> T parse(String field, Supplier<T> parser) throws Problem {
+        try {
+            return parser.get();
+        } catch (IllegalArgumentException e) {
+            throw invalid(field, String.valueOf(e.getMessage()));
+        }
     }
 
     /** Sets after how many seconds the client should retry. */

@@ -221,11 +221,7 @@ final class AgentRoutes {
 
     private void tags(Call call) throws IOException, Problem {
         TagsBody wanted = call.body(TagsBody.class);
-        try {
-            call.await(cluster.tags(wanted.tags()));
-        } catch (IllegalArgumentException e) {
-            throw Problem.invalid("tags", String.valueOf(e.getMessage()));
-        }
+        call.await(Problem.parse("tags", () -> cluster.tags(wanted.tags())));
         call.reply(200, new TagsBody(new TreeMap<>(wanted.tags())));
     }
 

@@ -65,11 +65,8 @@ final class PartitionRoutes {
         PartitionSettings settings = PartitionSettings.DEFAULT;
         for (PartitionOption option : PartitionOption.values()) {
             for (String text : call.parameters(option.parameter())) {
-                try {
-                    settings = option.set(settings, text);
-                } catch (IllegalArgumentException e) {
-                    throw Problem.invalid(option.parameter(), String.valueOf(e.getMessage()));
-                }
+                PartitionSettings before = settings;
+                settings = Problem.parse(option.parameter(), () -> option.set(before, text));
             }
         }
         return settings;

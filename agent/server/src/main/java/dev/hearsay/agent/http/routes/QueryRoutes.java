@@ -161,12 +161,7 @@ final class QueryRoutes {
     }
 
     private static Duration timeout(@Nullable String text) throws Problem {
-        Duration timeout;
-        try {
-            timeout = text == null ? Duration.ZERO : Durations.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Problem.invalid("timeout", String.valueOf(e.getMessage()));
-        }
+        Duration timeout = text == null ? Duration.ZERO : Problem.parse("timeout", () -> Durations.parse(text));
         if (timeout.compareTo(MAX_TIMEOUT) > 0) {
             throw Problem.invalid("timeout", "must be at most " + Durations.text(MAX_TIMEOUT));
         }

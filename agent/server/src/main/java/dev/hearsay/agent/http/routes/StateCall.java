@@ -206,11 +206,7 @@ final class StateCall {
 
     /** Parses a time to live; zero for none. */
     static Duration timeToLive(@Nullable String text) throws Problem {
-        try {
-            return text == null ? Duration.ZERO : Durations.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw Problem.invalid("ttl", String.valueOf(e.getMessage()));
-        }
+        return Problem.parse("ttl", () -> text == null ? Duration.ZERO : Durations.parse(text));
     }
 
     /** Answers with a value in the form that the client wants: the best of those in {@code Accept} that there is. */

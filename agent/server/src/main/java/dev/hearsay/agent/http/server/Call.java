@@ -3,6 +3,8 @@ package dev.hearsay.agent.http.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.agent.Causes;
+import dev.hearsay.agent.ValueParser;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import io.netty.handler.codec.http.HttpMethod;
@@ -17,7 +19,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -121,13 +122,7 @@ public final class Call {
     /** Returns a numeric parameter, or {@code otherwise} if it is absent. */
     public int number(String name, int otherwise, int least, int most) throws Problem {
         String text = parameter(name);
-        if (text == null) {
-            return otherwise;
-        }
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < least || Integer.parseInt(text) > most) {
-            throw Problem.invalid(name, "must be a whole number from " + least + " to " + most);
-        }
-        return Integer.parseInt(text);
+        return text == null ? otherwise : Problem.parse(name, () -> (int) ValueParser.number(text, least, most));
     }
 
     /** Returns a header, or null if it is absent. */
@@ -227,7 +222,7 @@ public final class Call {
         try {
             return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            Problem problem = words.apply(cause(e));
+            Problem problem = words.apply(Causes.unwrap(e));
             throw problem == null ? refusal(e) : problem;
         } catch (TimeoutException e) {
             future.cancel(false);
@@ -240,19 +235,10 @@ public final class Call {
 
     /** Turns the failure of a future into a problem. */
     public static Problem refusal(Throwable failure) {
-        Throwable cause = cause(failure);
+        Throwable cause = Causes.unwrap(failure);
         String message = String.valueOf(cause.getMessage());
         return cause instanceof IllegalArgumentException
                 ? new Problem(400, "refused", message, null)
                 : new Problem(502, "failed", message, null);
-    }
-
-    private static Throwable cause(Throwable failure) {
-        Throwable cause = failure;
-        while ((cause instanceof ExecutionException || cause instanceof CompletionException)
-                && cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause;
     }
 }
