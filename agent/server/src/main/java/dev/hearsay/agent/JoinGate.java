@@ -42,18 +42,22 @@ final class JoinGate implements AutoCloseable {
     /** A fetch without a new chunk for so long has stalled. A guess that leaves room to resume it several times. */
     static final Duration STALLED = Duration.ofSeconds(60);
 
-    /** A settled member that is found late still gets this long to answer. */
-    private static final Duration LEAST_COMPARISON = Duration.ofSeconds(5);
+    /** A settled member that is found late still gets this long to answer. A guess. */
+    private static final Duration MIN_COMPARISON = Duration.ofSeconds(5);
 
-    /** How long {@link #await} holds a request. Most joins end sooner, so their clients see no error. */
+    /** How long {@link #await} holds a request. Most joins end sooner, so their clients see no error. A guess. */
     private static final Duration HOLD = Duration.ofSeconds(2);
 
     /** The longest wait that {@link #awaitEnd} sits out: the default one. */
     private static final Duration LONGEST_HELD_WAIT = Duration.ofSeconds(15);
 
+    /** The pause between two steps of the gate. A guess that adds little to a start. */
     private static final int POLL_MILLIS = 20;
+    /** The pause between two rounds of asking for a settled member. A guess. */
     private static final long ASK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    /** How many members one round asks. A guess. */
     private static final int ASKED_AT_ONCE = 3;
+
     private static final String WAITS = "the agent is still joining its cluster";
     private static final String FETCHES = "the agent is still fetching the shared state";
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
@@ -118,7 +122,7 @@ final class JoinGate implements AutoCloseable {
         if (opened.isDone() && firstSync.isDone()) {
             return "";
         }
-        return progresses() ? FETCHES : opened.isDone() ? "" : WAITS;
+        return isFetchProgressing() ? FETCHES : opened.isDone() ? "" : WAITS;
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */
@@ -146,7 +150,7 @@ final class JoinGate implements AutoCloseable {
         return reason();
     }
 
-    /** Takes the next step. One thread calls it, until the gate opens. */
+    /** Opens the gate once this agent has caught up with a settled member, or the wait is over. One thread calls it. */
     void poll() {
         long now = clock.getAsLong();
         if (comparison == null || comparison.isCompletedExceptionally()) {
@@ -154,12 +158,12 @@ final class JoinGate implements AutoCloseable {
         }
         if (comparison != null && !extended) {
             extended = true;
-            deadline = now + Math.max(deadline - now, LEAST_COMPARISON.toNanos());
+            deadline = now + Math.max(deadline - now, MIN_COMPARISON.toNanos());
         }
         if (comparison != null && comparison.isDone() && !comparison.isCompletedExceptionally()) {
             LOG.debug("caught up with the cluster");
             open();
-        } else if (now - deadline >= 0 && !progresses()) {
+        } else if (now - deadline >= 0 && !isFetchProgressing()) {
             LOG.warn(
                     "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
                             + "The first members of a new cluster do so, too",
@@ -225,7 +229,7 @@ final class JoinGate implements AutoCloseable {
         return member.capabilities().contains(Capability.STATE);
     }
 
-    private boolean progresses() {
+    private boolean isFetchProgressing() {
         return fetching && clock.getAsLong() - progressAt < STALLED.toNanos();
     }
 

@@ -136,6 +136,10 @@ final class Freshness {
         return group.cluster().member(member).map(ClusterMember::status).orElse(ClusterMember.Status.FAILED);
     }
 
+    /**
+     * Decides whether the caches may be used, and until when that holds. They are bypassed if this instance is in touch with fewer
+     * than half of the group, or refuses a peer's clock. While a minority is silent, they are cleared once in each staleness bound.
+     */
     private void judge() {
         long now = group.ticker().read();
         long oldest = 0;

@@ -2,27 +2,29 @@ package dev.hearsay.lab;
 
 import org.teavm.jso.JSExport;
 
-/** What the module {@code engine/engine.js} exports. */
+/** The functions that the JavaScript module {@code engine/engine.js} exports. */
 public final class Lab {
     /** The seed of the ten nodes, as {@link TenNodes#main} has it. */
     private static final long TEN = 10;
 
     private Lab() {}
 
-    /** All settings with their ranges and meanings, as a JSON list. */
+    /** Returns all settings with their ranges and meanings, as a JSON list. */
     @JSExport
     public static String schema() {
         return LabSettings.schema();
     }
 
-    /** What a link says, as JSON: settings, actions and problems. What is nonsense gets its usual value, and a problem. */
+    /**
+     * Parses a link into JSON: settings, actions and problems. An invalid setting gets its default, and adds a problem.
+     */
     @JSExport
     public static String parse(String link) {
         return LabLink.parse(link).json();
     }
 
     /**
-     * What follows the {@code #} of a link to that run.
+     * Returns the part of a link to this run that follows the {@code #}.
      *
      * @throws IllegalArgumentException naming what is wrong with the settings or the actions
      */
@@ -32,7 +34,7 @@ public final class Lab {
     }
 
     /**
-     * A scenario file for {@code hearsay sim run} that does the same with whole nodes.
+     * Returns a scenario file for {@code hearsay sim run} that does the same with complete nodes.
      *
      * @throws IllegalArgumentException naming what is wrong with the settings or the actions, or if no scenario can say it
      */
@@ -51,7 +53,7 @@ public final class Lab {
         return new Run(LabSettings.of(settingsJson));
     }
 
-    /** For the test that holds JavaScript against the JVM. */
+    /** Runs {@link TenNodes}, so that a test can compare JavaScript's result with the JVM's. */
     @JSExport
     public static String tenNodes() {
         return TenNodes.story(TEN);

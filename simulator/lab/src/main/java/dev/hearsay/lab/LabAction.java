@@ -7,20 +7,20 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Something that is done to a run.
+ * A fault or repair that the user applies to a run.
  *
- * @param at when, in milliseconds of virtual time, 0 to {@value #MOST_MILLIS}
- * @param deed what
- * @param nodes to whom: of a partition, one side
+ * @param at its time, in milliseconds of virtual time, 0 to {@value #MAX_MILLIS}
+ * @param deed its kind
+ * @param nodes the affected nodes; for a partition, one side
  * @param value the share of packets that are lost from then on, in percent; otherwise 0
  */
 record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
-    /** Longest time of a run: an hour. */
-    static final double MOST_MILLIS = 3_600_000;
+    /** The longest run: an hour. A guess. */
+    static final double MAX_MILLIS = 3_600_000;
 
-    private static final double MOST_LOSS = 100;
+    private static final double MAX_LOSS = 100;
 
-    /** What can be done. */
+    /** The kinds of actions. */
     enum Deed {
         CRASH,
         RESTART,
@@ -33,7 +33,7 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
         /** Its name in links and in JSON. */
         final String text = name().toLowerCase(Locale.ROOT);
 
-        /** Whether it is done to certain nodes. */
+        /** Returns whether it applies to particular nodes. */
         boolean meansNodes() {
             return this != HEAL && this != LOSS;
         }
@@ -46,21 +46,21 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
      */
     LabAction {
         nodes = List.copyOf(nodes);
-        if (!(at >= 0 && at <= MOST_MILLIS)) {
+        if (!(at >= 0 && at <= MAX_MILLIS)) {
             throw new IllegalArgumentException("at '" + Numbers.finite(at) + "': must be a time in milliseconds, 0 to "
-                    + Numbers.text(MOST_MILLIS));
+                    + Numbers.text(MAX_MILLIS));
         }
         if (deed.meansNodes() == nodes.isEmpty()) {
             throw new IllegalArgumentException(deed.text
                     + (nodes.isEmpty() ? ": must name nodes" : " is done to no nodes in particular: must name none"));
         }
-        if (deed == Deed.LOSS && !(value >= 0 && value <= MOST_LOSS)) {
+        if (deed == Deed.LOSS && !(value >= 0 && value <= MAX_LOSS)) {
             throw new IllegalArgumentException("loss '" + Numbers.finite(value) + "': must be 0 to 100, in percent");
         }
     }
 
     /**
-     * An action from JSON: {@code {"at": 2500, "do": "crash", "nodes": [17, 18]}}.
+     * Parses an action: {@code {"at": 2500, "do": "crash", "nodes": [17, 18]}}.
      *
      * @throws IllegalArgumentException naming what is wrong
      */
@@ -69,7 +69,7 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
     }
 
     /**
-     * Actions from a list in JSON.
+     * Parses a JSON list of actions.
      *
      * @throws IllegalArgumentException naming what is wrong, and in which of them
      */
@@ -110,7 +110,7 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
     }
 
     /**
-     * The deed with that name.
+     * Returns the kind with this name.
      *
      * @throws IllegalArgumentException if there is none
      */
@@ -126,7 +126,7 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
     }
 
     /**
-     * Checks that there are these nodes.
+     * Checks that its nodes exist in a run of this size.
      *
      * @throws IllegalArgumentException naming the first that is not there
      */
@@ -142,12 +142,12 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
         }
     }
 
-    /** When, in virtual nanoseconds. */
+    /** Returns its time in virtual nanoseconds. */
     double nanos() {
         return Math.rint(at * 1e6);
     }
 
-    /** For JSON. */
+    /** Returns its fields, for JSON. */
     Map<String, Object> toMap() {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put("at", at);

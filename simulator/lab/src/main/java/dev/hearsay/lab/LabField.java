@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A setting that is a number: its range, and for which protocols it means something.
+ * A numeric setting, with its range and the protocols that use it.
  *
  * @param whole whether it has no decimals
  * @param most the greatest value, in other protocols than SWIM
@@ -27,7 +27,7 @@ record LabField(
         String unit,
         Set<Protocol> protocols,
         String help) {
-    /** All of them, in the order in which a page shows them and a link has them. */
+    /** All numeric settings, in the order of pages and links. */
     static final List<LabField> FIELDS = List.of(
             field("n", "Nodes", "", 2, 100_000, 100)
                     .inSwim(2000, 50)
@@ -64,7 +64,7 @@ record LabField(
             field("seed", "Seed", "", 0, Integer.MAX_VALUE, 1)
                     .help("Determines all random choices: the same seed gives the same run."));
 
-    /** A whole number, the same for all protocols. */
+    /** Makes a whole-number setting that is the same for all protocols. */
     private static LabField field(String name, String label, String unit, double least, double most, double usual) {
         Set<Protocol> all = EnumSet.allOf(Protocol.class);
         return new LabField(name, label, true, least, most, most, usual, usual, unit, all, "");
@@ -87,7 +87,7 @@ record LabField(
         return new LabField(name, label, whole, least, most, mostSwim, usual, usualSwim, unit, protocols, text);
     }
 
-    /** The field with that name; an empty list if there is none. */
+    /** Returns a list with the field of this name, or an empty list. */
     static List<LabField> named(String name) {
         for (LabField each : FIELDS) {
             if (each.name.equals(name)) {
@@ -105,20 +105,20 @@ record LabField(
         return protocol == Protocol.SWIM ? usualSwim : usual;
     }
 
-    /** What is wrong with a value, naming field, value and rule; empty if nothing is. */
+    /** Returns a message with field, value and rule if the value is invalid, and otherwise an empty text. */
     String problem(double value, Protocol protocol) {
         boolean fits = value >= least && value <= most(protocol) && (!whole || Numbers.whole(value));
         return fits ? "" : rule(Numbers.finite(value), protocol);
     }
 
-    /** What to say about a value that does not fit. */
+    /** Returns the message for an invalid value. */
     String rule(String value, Protocol protocol) {
         return name + " '" + LabJson.shortened(value) + "': must be " + (whole ? "a whole number, " : "a number, ")
                 + Numbers.text(least) + " to " + Numbers.text(most(protocol))
                 + (most != mostSwim ? ", with protocol " + protocol.text : "");
     }
 
-    /** What a page needs to know to show it. */
+    /** Returns the description from which a page builds the control. */
     Map<String, Object> schema() {
         Map<String, Object> schema = new LinkedHashMap<>();
         schema.put("name", name);

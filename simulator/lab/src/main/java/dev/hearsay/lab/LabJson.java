@@ -6,14 +6,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * JSON, as much as a page and the engine say to each other: text in, maps, lists, strings, numbers and truth values out. The same on a JVM and in a browser, where
- * a library of the JVM would be more than the rest of the engine.
+ * Reads and writes the subset of JSON that pages and the engine exchange. A JSON library would be larger than the rest
+ * of the engine in a browser.
  */
 final class LabJson {
-    /** Longest text that is read, in characters: a list of all nodes is a tenth of that. */
-    static final int MOST_CHARS = 1 << 20;
+    /** The longest text that is read. A guess. */
+    static final int MAX_CHARS = 1 << 20;
 
-    private static final int MOST_DEPTH = 8;
+    /** The deepest nesting. A guess: a list of actions has three levels. */
+    private static final int MAX_DEPTH = 8;
+
     private static final int SHOWN = 40;
 
     private final String text;
@@ -50,9 +52,9 @@ final class LabJson {
     }
 
     private static Object read(String text) {
-        if (text.length() > MOST_CHARS) {
+        if (text.length() > MAX_CHARS) {
             throw new IllegalArgumentException(
-                    "JSON of " + text.length() + " characters is too long: must be at most " + MOST_CHARS);
+                    "JSON of " + text.length() + " characters is too long: must be at most " + MAX_CHARS);
         }
         LabJson json = new LabJson(text);
         Object value = json.value(0);
@@ -65,8 +67,8 @@ final class LabJson {
 
     private Object value(int depth) {
         space();
-        if (depth > MOST_DEPTH) {
-            throw wrong("at most " + MOST_DEPTH + " levels");
+        if (depth > MAX_DEPTH) {
+            throw wrong("at most " + MAX_DEPTH + " levels");
         }
         if (taken('{')) {
             return members(depth);
@@ -167,7 +169,7 @@ final class LabJson {
 
     // ---- writing
 
-    /** A value as JSON: maps, lists, strings, whole and other numbers, truth values. */
+    /** Formats maps, lists, strings, numbers and booleans as JSON. */
     static String of(Object value) {
         StringBuilder to = new StringBuilder();
         write(value, to);
@@ -217,7 +219,7 @@ final class LabJson {
         to.append('"');
     }
 
-    /** The beginning of a text that somebody else wrote, for a message. */
+    /** Cuts a user's text to a length that fits into a message. */
     static String shortened(String text) {
         return text.length() <= SHOWN ? text : text.substring(0, SHOWN) + "...";
     }

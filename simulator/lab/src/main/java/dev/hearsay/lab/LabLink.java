@@ -7,24 +7,25 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What follows the {@code #} of a link: {@code protocol=push&n=1000&fanout=3&seed=7&do=2500:crash:17.20-25,4000:heal}. For people to read: names are those of
- * the settings, an action is when, what and to whom or how much.
+ * Reads and writes the part of a link after the {@code #}: {@code
+ * protocol=push&n=1000&fanout=3&seed=7&do=2500:crash:17.20-25,4000:heal}. People can read it: settings go by their
+ * names, and an action is its time, its kind, and its nodes or value.
  */
 final class LabLink {
-    /** Longest link that is read, in characters: about what browsers and messengers let through. */
-    static final int MOST_CHARS = 8000;
+    /** The longest link that is read. A guess at what browsers and messengers let through. */
+    static final int MAX_CHARS = 8000;
 
-    /** Most actions that are read. */
-    static final int MOST_ACTIONS = 200;
+    /** The most actions that are read. A guess. */
+    static final int MAX_ACTIONS = 200;
 
-    /** Most problems that are told; whoever writes nonsense does not need more. */
-    static final int MOST_PROBLEMS = 20;
+    /** The most problems that are reported. A guess. */
+    static final int MAX_PROBLEMS = 20;
 
     private static final String ACTIONS = "do";
 
     private LabLink() {}
 
-    /** What a link says. */
+    /** A parsed link. */
     record Parsed(LabSettings settings, List<LabAction> actions, List<String> problems) {
         String json() {
             Map<String, Object> map = new LinkedHashMap<>();
@@ -35,13 +36,16 @@ final class LabLink {
         }
     }
 
-    /** Reads a link, with or without its {@code #}. Never fails: what is nonsense gets its usual value, and a problem says so. */
+    /**
+     * Reads a link, with or without its {@code #}. Never fails: an invalid setting gets its default, and adds a
+     * problem.
+     */
     static Parsed parse(String link) {
         List<String> problems = new ArrayList<>();
         String text = link.startsWith("#") ? link.substring(1) : link;
-        if (text.length() > MOST_CHARS) {
-            problems.add("the link has " + text.length() + " characters: only the first " + MOST_CHARS + " are read");
-            text = text.substring(0, MOST_CHARS);
+        if (text.length() > MAX_CHARS) {
+            problems.add("the link has " + text.length() + " characters: only the first " + MAX_CHARS + " are read");
+            text = text.substring(0, MAX_CHARS);
         }
         Map<String, Object> said = new LinkedHashMap<>();
         String deeds = "";
@@ -57,9 +61,9 @@ final class LabLink {
         }
         LabSettings settings = LabSettings.of(said, problems);
         List<LabAction> actions = actions(deeds, settings.nodes(), problems);
-        if (problems.size() > MOST_PROBLEMS) {
-            int more = problems.size() - MOST_PROBLEMS;
-            problems.subList(MOST_PROBLEMS, problems.size()).clear();
+        if (problems.size() > MAX_PROBLEMS) {
+            int more = problems.size() - MAX_PROBLEMS;
+            problems.subList(MAX_PROBLEMS, problems.size()).clear();
             problems.add("and " + more + " more");
         }
         return new Parsed(settings, actions, problems);
@@ -69,9 +73,9 @@ final class LabLink {
         List<LabAction> actions = new ArrayList<>();
         List<String> all = text.isEmpty() ? List.of() : parts(text, ',');
         for (int i = 0; i < all.size(); i++) {
-            if (i == MOST_ACTIONS) {
+            if (i == MAX_ACTIONS) {
                 problems.add(
-                        "do: " + all.size() + " actions are too many: only the first " + MOST_ACTIONS + " are read");
+                        "do: " + all.size() + " actions are too many: only the first " + MAX_ACTIONS + " are read");
                 break;
             }
             try {
@@ -98,7 +102,7 @@ final class LabLink {
                 number("at", parts.get(0)), deed, deed.meansNodes() ? nodes(rest, nodes) : List.of(), value);
     }
 
-    /** {@code 17.20-25}: the 17th, and the 20th to the 25th. */
+    /** Parses a list of nodes. {@code 17.20-25} is node 17 and nodes 20 to 25. */
     private static List<Integer> nodes(String text, int all) {
         List<Integer> nodes = new ArrayList<>();
         for (String part : parts(text, '.')) {
@@ -116,7 +120,10 @@ final class LabLink {
         return nodes;
     }
 
-    /** What stands between the signs; nothing behind the last. Regular expressions would be a tenth of the engine. */
+    /**
+     * Splits a text at a separator, without an empty last part. Regular expressions would add a tenth to the engine's
+     * size.
+     */
     private static List<String> parts(String text, char sign) {
         List<String> parts = new ArrayList<>();
         int from = 0;
@@ -138,7 +145,7 @@ final class LabLink {
         }
     }
 
-    /** The text with what a messenger has escaped. What is not escaped well stays as it is. */
+    /** Decodes the percent escapes that messengers add. A malformed escape stays as it is. */
     private static String decoded(String text) {
         StringBuilder decoded = new StringBuilder();
         for (int i = 0; i < text.length(); i++) {
@@ -155,7 +162,7 @@ final class LabLink {
 
     // ---- writing
 
-    /** The link that says this, without its {@code #}. */
+    /** Returns the link to this run, without its {@code #}. */
     static String of(LabSettings settings, List<LabAction> actions) {
         StringBuilder link = new StringBuilder("protocol=").append(settings.protocol().text);
         for (LabField field : settings.fields()) {
@@ -174,7 +181,7 @@ final class LabLink {
         return link.toString();
     }
 
-    /** The numbers in their order, those that follow each other as a range. */
+    /** Formats the numbers in ascending order, with consecutive ones as a range. */
     static String ranges(List<Integer> nodes, String to, String between) {
         List<Integer> sorted = nodes.stream().sorted().distinct().toList();
         StringBuilder text = new StringBuilder();

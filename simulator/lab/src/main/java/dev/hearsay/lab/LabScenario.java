@@ -8,16 +8,17 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A run of the lab as a scenario file for {@code hearsay sim run}: the same settings, with whole nodes. As these have more to say to each other, and chance falls
- * otherwise, it is the same experiment and not the same run.
+ * Turns a run of the lab into a scenario file for {@code hearsay sim run}. That runs complete nodes, which send more
+ * messages and draw other random numbers. So it repeats the experiment, but not the exact run.
  */
 final class LabScenario {
-    /** Most members of a scenario. */
-    static final int MOST_MEMBERS = 50_000;
+    /** The limit that scenario files have. */
+    static final int MAX_MEMBERS = 50_000;
 
-    /** Least bytes of a write of a scenario. */
-    private static final int LEAST_BYTES = 4;
+    /** The shortest write that scenario files allow. */
+    private static final int MIN_BYTES = 4;
 
+    /** How long the scenario goes on after the last action. A guess. */
     private static final double REST_MILLIS = 60_000;
 
     private final LabSettings settings;
@@ -26,7 +27,7 @@ final class LabScenario {
     private final List<String> faults = new ArrayList<>();
     private final List<String> leftOut = new ArrayList<>();
 
-    /** When the processes stopped that stand still, by node. */
+    /** When each paused node was paused. */
     private final Map<Integer, Double> paused = new TreeMap<>();
 
     private final boolean[] down;
@@ -39,7 +40,7 @@ final class LabScenario {
     }
 
     /**
-     * The text of the file.
+     * Returns the text of the file.
      *
      * @throws IllegalArgumentException if no scenario can say it
      */
@@ -48,9 +49,9 @@ final class LabScenario {
             throw new IllegalArgumentException(
                     "protocol 'broadcast': a central server is no part of Hearsay, so no scenario can have it");
         }
-        if (settings.nodes() > MOST_MEMBERS) {
+        if (settings.nodes() > MAX_MEMBERS) {
             throw new IllegalArgumentException(
-                    "n '" + settings.nodes() + "': a scenario has at most " + MOST_MEMBERS + " members");
+                    "n '" + settings.nodes() + "': a scenario has at most " + MAX_MEMBERS + " members");
         }
         actions.forEach(action -> action.check(settings.nodes()));
         LabScenario scenario = new LabScenario(settings, actions);
@@ -78,7 +79,7 @@ final class LabScenario {
         line("network: {latency: " + millis(latency / 2) + ".." + millis(latency * 1.5) + ", loss: "
                 + Numbers.text(settings.number("loss")) + " %}");
         if (settings.protocol().gossips()) {
-            int bytes = Math.max(LEAST_BYTES, settings.whole("bytes"));
+            int bytes = Math.max(MIN_BYTES, settings.whole("bytes"));
             line("workload:");
             line("  state: {every: 1h, keys: 1, bytes: " + bytes + ", from: n0, start: 0, until: 0}");
         }
@@ -119,7 +120,10 @@ final class LabScenario {
 
     // ---- actions
 
-    /** One after the other, as the lab does them: what cannot be done is left out, and a pause ends with what ends it. */
+    /**
+     * Turns the actions into faults, in order. An impossible action is left out, and a pause lasts until the action
+     * that ends it.
+     */
     private void faults() {
         for (int i = 0; i < actions.size(); i++) {
             LabAction action = actions.get(i);
@@ -156,7 +160,7 @@ final class LabScenario {
             };
             if (fits && !can.contains(node)) {
                 can.add(node);
-            } else if (leftOut.size() < Run.MOST_REFUSED) {
+            } else if (leftOut.size() < Run.MAX_REFUSED) {
                 leftOut.add(
                         action.deed().text + " of n" + node + " at " + millis(action.at()) + ", which cannot be done");
             }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The settings of a run: checked.
+ * The validated settings of a run.
  *
  * @param protocol what the nodes do
  * @param values of all {@link LabField#FIELDS}, by name, in their order
@@ -15,7 +15,7 @@ import java.util.Objects;
 record LabSettings(Protocol protocol, Map<String, Double> values) {
     private static final String PROTOCOL = "protocol";
 
-    /** All settings as a page needs them, the protocol first. */
+    /** Returns the descriptions of all settings as JSON, the protocol first. */
     static String schema() {
         List<Object> fields = new ArrayList<>();
         Map<String, Object> choice = new LinkedHashMap<>();
@@ -35,10 +35,10 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
     }
 
     /**
-     * Settings from what somebody says; what is not said has its usual value.
+     * Reads settings by name. A missing one gets its default.
      *
-     * @param said names and values: texts or numbers
-     * @param problems takes what is wrong: each is replaced by the usual value
+     * @param said names and values, which are texts or numbers
+     * @param problems gets a message for each invalid value, which is replaced by the default
      */
     static LabSettings of(Map<String, Object> said, List<String> problems) {
         Protocol protocol = Protocol.PUSH;
@@ -61,7 +61,7 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
     }
 
     /**
-     * Settings from JSON.
+     * Reads settings from JSON.
      *
      * @throws IllegalArgumentException naming field, value and rule of what is wrong
      */
@@ -82,7 +82,7 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
             try {
                 value = Double.parseDouble(text);
             } catch (NumberFormatException e) {
-                // It is told of below, as are numbers out of range.
+                // Reported below, like a number out of range.
             }
         }
         String problem = field.problem(value, protocol);
@@ -93,12 +93,12 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
         return field.usual(protocol);
     }
 
-    /** A value by the name of its field. */
+    /** Returns a field's value. */
     double number(String name) {
         return Objects.requireNonNull(values.get(name));
     }
 
-    /** A whole value by the name of its field. */
+    /** Returns a whole-number field's value. */
     int whole(String name) {
         return (int) number(name);
     }
@@ -107,19 +107,19 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
         return whole("n");
     }
 
-    /** The share of packets that are lost, 0 to 1. */
+    /** Returns the share of packets that are lost, 0 to 1. */
     double loss() {
         return number("loss") / 100;
     }
 
-    /** The fields that mean something for this protocol. */
+    /** Returns the fields that this protocol uses. */
     List<LabField> fields() {
         return LabField.FIELDS.stream()
                 .filter(field -> field.protocols().contains(protocol))
                 .toList();
     }
 
-    /** For JSON: the protocol, and all values. */
+    /** Returns the protocol and all values, for JSON. */
     Map<String, Object> toMap() {
         Map<String, Object> map = new LinkedHashMap<>();
         map.put(PROTOCOL, protocol.text);

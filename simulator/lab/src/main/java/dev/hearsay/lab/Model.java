@@ -2,38 +2,40 @@ package dev.hearsay.lab;
 
 import java.util.Map;
 
-/** What runs in virtual time: it tells its {@link Records} what happens. */
+/** A simulation that the lab can show. It reports what happens to its {@link Records}. */
 interface Model {
     /**
-     * Lets virtual time pass up to that moment, in nanoseconds, or stops earlier when there are so many records. Returns whether time has come to that moment, with
-     * all that happens then.
+     * Advances virtual time to {@code until}, in nanoseconds, or until there are {@code mostRecords} records. Returns
+     * whether it has reached {@code until}, including the events at that moment.
      */
     boolean advance(double until, int mostRecords);
 
-    /** Virtual nanoseconds. */
+    /** Returns the virtual time, in nanoseconds. */
     double now();
 
     /**
-     * Does this now.
+     * Applies an action at once.
      *
      * @throws RuntimeException saying why it cannot be done
      */
     void act(LabAction action);
 
-    /** Equal for equal runs. */
+    /** Returns a hash that is equal for equal runs. */
     long hash();
 
-    /** What has been done in all, by name. */
+    /** Returns the counters of the whole run, by name. */
     Map<String, Object> totals();
 
-    /** What the papers expect, as milliseconds and nodes informed, in turn; empty if they do not say. */
+    /**
+     * Returns the curve that theory predicts, as pairs of milliseconds and informed nodes; empty if there is no theory.
+     */
     double[] theory();
 
-    /** Whether nothing more will come of it. */
+    /** Returns whether the run has come to rest. */
     boolean done();
 
     /**
-     * What a node believes of each member: 0 alive, 1 suspect, 2 failed, 3 left, 4 it knows none.
+     * Returns a node's view of each member: 0 alive, 1 suspect, 2 failed, 3 left, 4 unknown.
      *
      * @throws RuntimeException if nobody believes anything of others here, or the node is down
      */

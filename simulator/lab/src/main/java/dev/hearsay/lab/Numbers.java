@@ -1,12 +1,12 @@
 package dev.hearsay.lab;
 
-/** Numbers as text, equal on a JVM and in a browser, which write decimals differently. */
+/** Formats numbers in the same way on a JVM and in a browser, whose own formats differ. */
 final class Numbers {
     private static final int THOUSANDTHS = 1000;
 
     private Numbers() {}
 
-    /** With up to three decimals, and none that is not needed. */
+    /** Formats a number with up to three decimals, without trailing zeros. */
     static String text(double number) {
         long thousandths = Math.round(Math.abs(number) * THOUSANDTHS);
         String whole = (number < 0 && thousandths > 0 ? "-" : "") + thousandths / THOUSANDTHS;
@@ -21,14 +21,14 @@ final class Numbers {
         return whole + "." + decimals;
     }
 
-    /** As {@link #text}, also of what is no number, or too long. */
+    /** Like {@link #text}, but also formats NaN and numbers that are too large for it. */
     static String finite(double number) {
         return Math.abs(number) < 1e15
                 ? text(number)
                 : number > 0 ? "infinity" : number < 0 ? "-infinity" : "no number";
     }
 
-    /** Whether the number has no decimals. */
+    /** Returns whether the number has no decimals. */
     static boolean whole(double number) {
         return number == Math.floor(number);
     }

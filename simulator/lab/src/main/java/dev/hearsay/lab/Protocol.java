@@ -3,7 +3,7 @@ package dev.hearsay.lab;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What the nodes of a run do. */
+/** The protocols that the lab can run. */
 enum Protocol {
     PUSH("push"),
     PULL("pull"),
@@ -19,17 +19,17 @@ enum Protocol {
         this.text = text;
     }
 
-    /** Whether a rumor spreads by gossip. */
+    /** Returns whether a rumor spreads by gossip. */
     boolean gossips() {
         return this != SWIM && this != BROADCAST;
     }
 
-    /** Whether whoever has the rumor tells others by itself, in rounds. */
+    /** Returns whether informed nodes push the rumor in rounds. */
     boolean pushes() {
         return this == PUSH || this == PUSH_THEN_PULL;
     }
 
-    /** All names, in their order. */
+    /** Returns all names, in order. */
     static List<String> texts() {
         List<String> texts = new ArrayList<>();
         for (Protocol each : values()) {
@@ -39,7 +39,7 @@ enum Protocol {
     }
 
     /**
-     * The protocol with that name.
+     * Returns the protocol of this name.
      *
      * @throws IllegalArgumentException if there is none
      */

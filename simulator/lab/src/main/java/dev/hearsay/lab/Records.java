@@ -3,17 +3,20 @@ package dev.hearsay.lab;
 import java.util.Arrays;
 
 /**
- * What has happened, for a page: numbers in one array, {@value #STRIDE} for each thing.
+ * Collects a run's events for a page, in one array with {@value #STRIDE} numbers for each.
  *
  * <p>Records describe changes. At time 0 all processes are up and believed alive, and none has the rumor. A packet is
  * recorded when it is sent. SWIM's streams are only counted.
  */
 final class Records {
-    /** Numbers of a record: kind, milliseconds, and four that depend on the kind. */
+    /** The numbers in a record: its kind, its time in milliseconds, and four that depend on the kind. */
     static final int STRIDE = 6;
 
-    /** Most records that may be asked for at a time. What happens at one moment is not torn apart, so that some more may come. */
-    static final int MOST = 1_000_000;
+    /**
+     * The most records that a page may ask for at once. A guess. A few more may come, as the records of one moment stay
+     * together.
+     */
+    static final int MAX_RECORDS = 1_000_000;
 
     /** Node, state (0 up, 1 paused, 2 down, 3 left). */
     static final int PROCESS = 0;
@@ -36,7 +39,7 @@ final class Records {
     private double[] values = new double[FIRST_CAPACITY * STRIDE];
     private int count;
 
-    /** How many there are. */
+    /** Returns the number of records. */
     int count() {
         return count;
     }
@@ -53,12 +56,12 @@ final class Records {
         add(BELIEF, nanos, observer, member, belief, accuser);
     }
 
-    /** A packet that arrives at that time; below 0 if it is lost. */
+    /** Records a packet. {@code arrives} is negative if it is lost. */
     void packet(double nanos, int from, int to, double arrives, int type) {
         add(PACKET, nanos, from, to, arrives < 0 ? -1 : arrives / NANOS_PER_MILLI, type);
     }
 
-    /** All that there are, and then there are none any more. */
+    /** Removes and returns all records. */
     double[] take() {
         double[] taken = Arrays.copyOf(values, count * STRIDE);
         count = 0;

@@ -5,12 +5,15 @@ import dev.hearsay.sim.Simulation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Nodes that have been started again join through the first that runs, and try again after a while if that fails, as an agent with {@code -retry-join} does. */
+/**
+ * Joins restarted nodes through the first running one, and retries after a pause, as an agent with {@code -retry-join}
+ * does.
+ */
 final class Rejoining {
     private final Simulation sim;
     private final double pauseNanos;
 
-    /** Who tries again when, the first of them first: each waits equally long. */
+    /** The pending retries. All pauses are equally long, so the first is due first. */
     private final Deque<Attempt> attempts = new ArrayDeque<>();
 
     private record Attempt(int node, double at) {}
@@ -20,7 +23,7 @@ final class Rejoining {
         this.pauseNanos = pauseNanos;
     }
 
-    /** The node joins now; if nobody else runs, later. */
+    /** Joins the node, or schedules a retry if no other node runs. */
     void join(int node) {
         for (SimNode other : sim.nodes()) {
             if (other.index() != node && other.isUp() && !other.isPaused()) {
@@ -31,12 +34,12 @@ final class Rejoining {
         failed(node);
     }
 
-    /** The node has joined nobody. */
+    /** Schedules a retry after a failed join. */
     void failed(int node) {
         attempts.add(new Attempt(node, sim.now().toNanos() + pauseNanos));
     }
 
-    /** Those join again who have waited for long enough, and still run and know nobody. */
+    /** Retries the joins that are due, for nodes that still run and are still alone. */
     void tryAgain() {
         while (!attempts.isEmpty() && attempts.getFirst().at <= sim.now().toNanos()) {
             SimNode node = sim.node(attempts.removeFirst().node);

@@ -14,11 +14,11 @@ import org.teavm.jso.JSExport;
  * IllegalStateException}, in a browser an {@code Error}, with a message for a person. Not thread-safe.
  */
 public final class Run {
-    /** Most actions that wait for their time. */
-    static final int MOST_WAITING = 10_000;
+    /** The most actions that wait for their time. A guess. */
+    static final int MAX_WAITING = 10_000;
 
-    /** Most of those that could not be done whose reasons are kept. */
-    static final int MOST_REFUSED = 20;
+    /** The most refused actions whose reasons are kept. A guess. */
+    static final int MAX_REFUSED = 20;
 
     private static final double NANOS_PER_MILLI = 1e6;
 
@@ -26,7 +26,7 @@ public final class Run {
     private final Records records = new Records();
     private final Model model;
 
-    /** What is to be done, in the order of time. */
+    /** The future actions, the earliest first. */
     private final Deque<LabAction> waiting = new ArrayDeque<>();
 
     private final List<String> refused = new ArrayList<>();
@@ -39,21 +39,22 @@ public final class Run {
     }
 
     /**
-     * Lets virtual time pass up to there, or stops earlier when there are so many records.
+     * Advances virtual time to {@code untilMs}, or until there are {@code mostRecords} records.
      *
-     * @param untilMs milliseconds, {@link #now} to {@value LabAction#MOST_MILLIS}; an earlier time lets no time pass
-     * @param mostRecords 1 to {@value Records#MOST}. What happens at one moment is not torn apart: a few more may come
+     * @param untilMs milliseconds, {@link #now} to {@value LabAction#MAX_MILLIS}; an earlier time lets no time pass
+     * @param mostRecords 1 to {@value Records#MAX_RECORDS}. A few more may come, as the records of one moment stay together
      * @return the records since the last call, {@value Records#STRIDE} numbers each
      */
     @JSExport
     @JSByRef
     public double[] advance(double untilMs, int mostRecords) {
-        if (!(untilMs <= LabAction.MOST_MILLIS)) {
-            throw new IllegalArgumentException("untilMs '" + Numbers.finite(untilMs) + "': must be at most "
-                    + Numbers.text(LabAction.MOST_MILLIS));
+        if (!(untilMs <= LabAction.MAX_MILLIS)) {
+            throw new IllegalArgumentException(
+                    "untilMs '" + Numbers.finite(untilMs) + "': must be at most " + Numbers.text(LabAction.MAX_MILLIS));
         }
-        if (mostRecords < 1 || mostRecords > Records.MOST) {
-            throw new IllegalArgumentException("mostRecords '" + mostRecords + "': must be 1 to " + Records.MOST);
+        if (mostRecords < 1 || mostRecords > Records.MAX_RECORDS) {
+            throw new IllegalArgumentException(
+                    "mostRecords '" + mostRecords + "': must be 1 to " + Records.MAX_RECORDS);
         }
         double until = Math.max(model.now(), Math.floor(untilMs * NANOS_PER_MILLI));
         boolean time = true;
@@ -72,20 +73,21 @@ public final class Run {
         try {
             model.act(action);
         } catch (IllegalArgumentException | IllegalStateException e) {
-            if (refused.size() < MOST_REFUSED) {
+            if (refused.size() < MAX_REFUSED) {
                 refused.add(Numbers.text(action.at()) + " ms, " + action.deed().text + ": " + e.getMessage());
             }
         }
     }
 
-    /** Virtual time, in milliseconds. */
+    /** Returns the virtual time, in milliseconds. */
     @JSExport
     public double now() {
         return model.now() / NANOS_PER_MILLI;
     }
 
     /**
-     * Does something to the run: at once if its time is now or has passed, otherwise when its time comes. What cannot be done then is told in {@link #totals}.
+     * Applies an action at its time, or at once if that has passed. If a later one turns out to be impossible, {@link
+     * #totals} lists it.
      *
      * @param actionJson {@code {"at": 2500, "do": "crash", "nodes": [17, 18]}}
      * @throws IllegalArgumentException if it makes no sense
@@ -99,8 +101,8 @@ public final class Run {
             model.act(action);
             return;
         }
-        if (waiting.size() == MOST_WAITING) {
-            throw new IllegalStateException(MOST_WAITING + " actions wait for their time already: no more are taken");
+        if (waiting.size() == MAX_WAITING) {
+            throw new IllegalStateException(MAX_WAITING + " actions wait for their time already: no more are taken");
         }
         Deque<LabAction> later = new ArrayDeque<>();
         while (!waiting.isEmpty() && Objects.requireNonNull(waiting.peekLast()).nanos() > action.nanos()) {
@@ -110,13 +112,16 @@ public final class Run {
         waiting.addAll(later);
     }
 
-    /** The trace hash, as hexadecimal digits: equal for equal runs, on a JVM and in a browser. */
+    /** Returns the trace hash in hexadecimal. It is equal for equal runs, on a JVM and in a browser. */
     @JSExport
     public String hash() {
         return Long.toHexString(model.hash());
     }
 
-    /** What has been done in all, as a JSON object; {@code refused} lists actions that could not be done when their time came. */
+    /**
+     * Returns the counters of the whole run as a JSON object. {@code refused} lists the actions that were impossible at
+     * their time.
+     */
     @JSExport
     public String totals() {
         Map<String, Object> totals = model.totals();
@@ -124,21 +129,26 @@ public final class Run {
         return LabJson.of(totals);
     }
 
-    /** What the papers expect: milliseconds and nodes informed, in turn; empty if they do not say. */
+    /**
+     * Returns the curve that theory predicts, as pairs of milliseconds and informed nodes; empty if there is no theory.
+     */
     @JSExport
     @JSByRef
     public double[] theory() {
         return model.theory();
     }
 
-    /** Of a rumor: whether nobody tells any more and nothing is under way, and nobody is going to look for it. SWIM is never done. */
+    /**
+     * Returns whether a rumor has come to rest: no node spreads it or will ask for it, and no packet is under way. SWIM
+     * is never done.
+     */
     @JSExport
     public boolean done() {
         return model.done();
     }
 
     /**
-     * What that node believes of each member: 0 alive, 1 suspect, 2 failed, 3 left, 4 it knows none.
+     * Returns a node's view of each member: 0 alive, 1 suspect, 2 failed, 3 left, 4 unknown.
      *
      * @throws IllegalArgumentException if there is no such node
      * @throws IllegalStateException if the protocol is not SWIM, or the node is down

@@ -16,10 +16,10 @@ import java.util.Map;
 
 /** A rumor that spreads, by gossip or from a central server. */
 final class SpreadModel implements Model, SpreadListener {
-    /** Nobody watches a run for longer without anything happening. */
+    /** A run counts as done if its next exchange is further away than this. A guess at how long anybody watches. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
-    /** Instead of exchanges that never come: so long is no run. */
+    /** The interval that stands for no exchanges. It is longer than any run. */
     private static final long NEVER_NANOS = Duration.ofDays(365).toNanos();
 
     private static final int ENTRY = 0;
@@ -79,7 +79,7 @@ final class SpreadModel implements Model, SpreadListener {
         };
     }
 
-    /** Evenly spread from half to one and a half times the mean. */
+    /** Returns a latency that is uniform from half to one and a half times the mean. */
     static Latency latency(LabSettings settings) {
         long micros = settings.whole("latency") * 1000L;
         return Latency.uniform(Duration.ofNanos(micros * 500), Duration.ofNanos(micros * 1500));
@@ -173,7 +173,7 @@ final class SpreadModel implements Model, SpreadListener {
         };
     }
 
-    /** A straight line. With loss, who gets it when hangs on what is sent again: there is no line for that. */
+    /** Returns a straight line. With loss, arrival times depend on retransmissions, and there is no such line. */
     private double[] serverTheory() {
         if (settings.loss() > 0) {
             return new double[0];

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Whole nodes of production that watch each other. They know each other from the start. */
+/** SWIM's failure detection, run by complete production nodes. They know each other from the start. */
 final class SwimModel implements Model, Simulation.Listener {
-    /** Between two looks at how many records there are. */
+    /** Virtual time advances in steps of a millisecond, and the records are counted after each. */
     private static final double SLICE_NANOS = 1e6;
 
     private static final int PING = 2;
@@ -61,7 +61,7 @@ final class SwimModel implements Model, Simulation.Listener {
         sim.listen(this);
     }
 
-    /** The LAN preset, with all times in the proportion that they have there to the protocol period. */
+    /** Returns the LAN preset, with its times scaled to the chosen protocol period. */
     static Config config(LabSettings settings) {
         long period = settings.whole("interval") * 1_000_000L;
         return Config.lan().toBuilder()
@@ -141,7 +141,7 @@ final class SwimModel implements Model, Simulation.Listener {
     @Override
     public boolean advance(double until, int mostRecords) {
         while (records.count() < mostRecords) {
-            // At moments that are the same in each run: who asks for how much time at once changes nothing.
+            // Fixed steps make the run independent of how much time a page asks for at once.
             double next = (Math.floor(now() / SLICE_NANOS) + 1) * SLICE_NANOS;
             double slice = Math.min(until, next);
             sim.run(Duration.ofNanos((long) (slice - now())));
@@ -176,7 +176,7 @@ final class SwimModel implements Model, Simulation.Listener {
     private void crash(int node) {
         SimNode machine = running(node);
         MemberTable members = machine.members();
-        // Whoever counts accusers forgets this one.
+        // Withdraw its accusations, so that a page stops counting them.
         for (int i = 0; i < members.size(); i++) {
             Member member = members.at(i);
             if (belief(member) != ALIVE) {

@@ -79,11 +79,11 @@ class LabLinkTest {
     @Test
     void length_actions_and_problems_have_bounds() {
         LabLink.Parsed many = LabLink.parse("do=" + "1:heal,".repeat(300));
-        assertEquals(LabLink.MOST_ACTIONS, many.actions().size());
+        assertEquals(LabLink.MAX_ACTIONS, many.actions().size());
         assertEquals(List.of("do: 300 actions are too many: only the first 200 are read"), many.problems());
         LabLink.Parsed wrong = LabLink.parse("do=" + "1:x,".repeat(100));
-        assertEquals(LabLink.MOST_PROBLEMS + 1, wrong.problems().size());
-        assertEquals("and 80 more", wrong.problems().get(LabLink.MOST_PROBLEMS));
+        assertEquals(LabLink.MAX_PROBLEMS + 1, wrong.problems().size());
+        assertEquals("and 80 more", wrong.problems().get(LabLink.MAX_PROBLEMS));
         LabLink.Parsed longer = LabLink.parse("x".repeat(100_000));
         assertTrue(longer.problems().get(0).contains("100000 characters"), longer.problems()::toString);
         assertTrue(longer.json().length() < 2000);

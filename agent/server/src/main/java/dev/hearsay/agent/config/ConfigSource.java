@@ -72,6 +72,7 @@ public final class ConfigSource {
         return collect().buildServices(warnings);
     }
 
+    /** Feeds the sources to a builder in the order of their precedence, the weakest first. */
     private SettingsBuilder collect() throws ConfigException {
         Mistakes mistakes = new Mistakes();
         SettingsBuilder settings = new SettingsBuilder(mistakes);

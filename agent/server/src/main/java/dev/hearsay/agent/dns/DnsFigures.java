@@ -4,7 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** What a server counts. Any thread. */
+/** The counters of one DNS server. Thread-safe. */
 final class DnsFigures {
     final AtomicLong queries = new AtomicLong();
     final AtomicLong malformed = new AtomicLong();

@@ -27,14 +27,14 @@ final class DnsNames {
                 : List.of(name.substring(0, name.length() - 1).split("\\.", -1));
     }
 
-    /** Whether a message can carry the name (RFC 1035, 2.3.4). */
+    /** Returns whether a message can carry the name (RFC 1035, 2.3.4). */
     static boolean fits(String name) {
         return ByteBufUtil.utf8Bytes(name) < MAX_NAME_BYTES
                 && labels(name).stream()
                         .allMatch(label -> !label.isEmpty() && ByteBufUtil.utf8Bytes(label) <= MAX_LABEL_BYTES);
     }
 
-    /** Whether resolvers accept this canonical name for a host. */
+    /** Returns whether resolvers accept this canonical name for a host. */
     static boolean isHost(String name) {
         return !name.equals(ROOT) && HOST_CHARACTERS.matcher(name).matches() && fits(name);
     }

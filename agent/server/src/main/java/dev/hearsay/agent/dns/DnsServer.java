@@ -17,7 +17,7 @@ import java.util.function.BooleanSupplier;
 
 /** Answers DNS queries over UDP and TCP on one port. It has a thread of its own, so queries never wait on the node's loop or delay it. */
 public final class DnsServer implements AutoCloseable {
-    /** How often port 0 is tried. A port that is free for TCP may be taken for UDP. */
+    /** How often port 0 is tried. A port that is free for TCP may be taken for UDP. A guess. */
     private static final int FREE_PORT_ATTEMPTS = 10;
 
     private final EventLoopGroup loop;
@@ -64,12 +64,12 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    /** Where it listens. */
+    /** Returns the bound address. */
     public InetSocketAddress address() {
         return address;
     }
 
-    /** What it counted, by name. */
+    /** Returns the counters, by name. */
     public Map<String, Long> counters() {
         return figures.byName();
     }

@@ -41,7 +41,7 @@ final class MemberIndex {
         return member == null ? null : member.address().getAddress();
     }
 
-    /** Whether a member's name ends with these labels, as {@code db.example} does with {@code example}. */
+    /** Returns whether a member's name ends with these labels, as {@code db.example} does with {@code example}. */
     boolean hasNamesBelow(String name) {
         return parents.contains(name);
     }

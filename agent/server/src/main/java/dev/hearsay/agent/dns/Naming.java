@@ -32,7 +32,7 @@ public record Naming(String domain, String datacenter) {
         }
     }
 
-    /** What a name can stand for. */
+    /** The kinds of names. */
     enum Kind {
         OUTSIDE,
         APEX,
@@ -44,7 +44,10 @@ public record Naming(String domain, String datacenter) {
         UNKNOWN
     }
 
-    /** What a name stands for: the service, member or hexadecimal address in lower case, and a tag or the empty string. */
+    /**
+     * A parsed name. {@code name} is the service, member or hexadecimal address in lower case, and {@code tag} may be
+     * empty.
+     */
     record Subject(Kind kind, String name, String tag) {
         Subject(Kind kind) {
             this(kind, "", "");

@@ -12,7 +12,7 @@ import io.netty.handler.codec.dns.DnsRecordType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What follows the header of a query.
+ * The question of a DNS query, and its EDNS options.
  *
  * @param name in the client's letter case, with the final dot
  * @param rawName null unless the text cannot stand for the name. The response repeats the question byte for byte
@@ -95,7 +95,7 @@ record Query(
         return edns;
     }
 
-    /** How long the response may be over UDP. */
+    /** Returns how many bytes the response may have over UDP. */
     int udpBytes() {
         return edns == null ? MIN_UDP_BYTES : Math.max(MIN_UDP_BYTES, Math.min(edns.udpBytes(), MAX_UDP_BYTES));
     }

@@ -23,10 +23,12 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // Nothing is left to do about a connection that fails to close.
 final class TcpQueries extends ChannelInitializer<Channel> {
-    /** Above this, the connection that has been idle for longest is closed. */
+    /** Above this, the connection that has been idle for longest is closed. A guess. */
     static final int MAX_CONNECTIONS = 128;
 
-    /** A connection is closed after this long without a complete query. */
+    /**
+     * A connection is closed after this long without a complete query. A guess; RFC 7766 advises a timeout of seconds.
+     */
     static final int MAX_IDLE_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(TcpQueries.class);

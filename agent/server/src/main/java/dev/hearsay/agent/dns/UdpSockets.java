@@ -30,7 +30,9 @@ import org.slf4j.LoggerFactory;
  * look at the interfaces. An idle server never looks.
  */
 final class UdpSockets {
+    /** The least time between two looks at the interfaces. A guess. */
     private static final long SCAN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(UdpSockets.class);
 
     private final EventLoop loop;

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * it, gets an empty answer instead.
  */
 final class Zone {
-    /** The most CNAMEs that are followed within the zone. Services can name each other in a circle. */
+    /** The most CNAMEs that are followed within the zone. Services can name each other in a circle. A guess. */
     static final int MAX_ALIASES = 3;
 
     private static final Pattern HEX_ADDRESS = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");

@@ -233,13 +233,14 @@ final class FlapDamping {
     boolean judge(Member known, long incarnation, int live, long now) {
         if (restarted(known, incarnation)) {
             damped.remove(known.name());
-        } else if (excessive(known.name(), live, now)) {
+        } else if (flapsTooOften(known.name(), live, now)) {
             damped.add(known.name());
         }
         return damped.contains(known.name());
     }
 
-    private boolean excessive(String member, int live, long now) {
+    /** Returns whether it has just flapped, with a penalty above the threshold and far above the others' average. */
+    private boolean flapsTooOften(String member, int live, long now) {
         Flapper flapper = flappers.get(member);
         if (flapper == null || off() || flapper.lastFlap != now) {
             return false;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnFacts {
     /** The limit on a member's facts. Its subscriptions to topics have the same limit again. */
-    static final int MOST = 1024;
+    static final int MAX_FACTS = 1024;
 
     /** Subscriptions are counted apart: their callers have no future that a refusal could fail. */
     private static final String SUBSCRIPTION = "hearsay.topic/";
@@ -53,8 +53,9 @@ final class OwnFacts {
             Entry known = facts.containsKey(key) ? table.find(id) : null;
             return known == null ? entries : List.of(mutator.end(known));
         }
-        if (!facts.containsKey(key) && (isSubscription(key) ? subscriptions : facts.size() - subscriptions) == MOST) {
-            throw new IllegalArgumentException("this member has " + MOST + " facts: there may be no more");
+        if (!facts.containsKey(key)
+                && (isSubscription(key) ? subscriptions : facts.size() - subscriptions) == MAX_FACTS) {
+            throw new IllegalArgumentException("this member has " + MAX_FACTS + " facts: there may be no more");
         }
         if (!told) {
             entries.add(boot(mutator));

@@ -22,8 +22,8 @@ final class TombstoneCollector {
      */
     private static final int SPARE_ABSENCES = 7;
 
-    /** Tombstones are few while they take no more than this part of a limit, and the state is crowded when less is free. A guess. */
-    private static final int TENTH = 10;
+    /** Tombstones are few while they take no more than a tenth of a limit, and the state is crowded when less is free. A guess. */
+    private static final int LIMIT_DIVISOR = 10;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -87,8 +87,8 @@ final class TombstoneCollector {
             steadySince = now;
         }
         long wallMillis = clock.wallMillis(now);
-        long least = before(wallMillis, minAgeMillis);
-        if (table.firstOver() > least) {
+        long oldEnough = before(wallMillis, minAgeMillis);
+        if (table.firstOver() > oldEnough) {
             return;
         }
         // A clock that has jumped makes everything look old, and so does a cluster that was switched off. Members get
@@ -97,7 +97,7 @@ final class TombstoneCollector {
         if (!trusted && (!crowded() || clocks.ahead(now) != 0)) {
             return;
         }
-        merging.buryExpired(least, out);
+        merging.buryExpired(oldEnough, out);
         long horizon = merging.horizon();
         for (long first = table.firstOver();
                 first <= before(wallMillis, keptMillis(trusted));
@@ -107,18 +107,19 @@ final class TombstoneCollector {
         reportIfEarly(horizon, now, out);
     }
 
+    /** Returns the age at which a tombstone is dropped, given the room left and whether the clock is trusted. */
     private long keptMillis(boolean trusted) {
         if (crowded()) {
             return minAgeMillis;
         }
-        boolean many = table.size() - table.live() > config.maxEntries() / TENTH
-                || table.tombstoneBytes() > config.maxBytes() / TENTH;
+        boolean many = table.size() - table.live() > config.maxEntries() / LIMIT_DIVISOR
+                || table.tombstoneBytes() > config.maxBytes() / LIMIT_DIVISOR;
         return !trusted ? Long.MAX_VALUE : many ? promisedMillis : maxAgeMillis;
     }
 
     private boolean crowded() {
-        return table.size() >= config.maxEntries() - config.maxEntries() / TENTH
-                || table.bytes() >= config.maxBytes() - config.maxBytes() / TENTH;
+        return table.size() >= config.maxEntries() - config.maxEntries() / LIMIT_DIVISOR
+                || table.bytes() >= config.maxBytes() - config.maxBytes() / LIMIT_DIVISOR;
     }
 
     private void dropUpTo(long stamp, long now, Outbox out) {

@@ -152,7 +152,7 @@ class AdmissionTest {
     @Test
     void a_member_has_a_bounded_number_of_facts() {
         SharedState state = state(StateConfig.DEFAULTS);
-        for (int i = 0; i < OwnFacts.MOST; i++) {
+        for (int i = 0; i < OwnFacts.MAX_FACTS; i++) {
             state.write(new Write.Fact(Replica.bytes("k" + i), VALUE), 0, new Silent());
         }
         IllegalArgumentException refused = assertThrows(

@@ -6,7 +6,7 @@ package dev.hearsay.node.partition;
  *
  * <p>This decides which state survives a split. A has held a partition since 9:00, and B, cut off, began it anew at 9:05.
  * When they meet, A's lineage {@linkplain #beats beats} B's, and B's state is dropped. An owner that does not work on the
- * partition yet takes the best state in {@code Round.acquire}. One that does gives way in {@code Handover.onInventory}.
+ * partition yet takes the state that {@code Round.best} chooses. One that does gives way in {@code Handover.onInventory}.
  *
  * @param beganMillis the time of day at which a member acquired the partition without state
  * @param handovers how often it has been acquired since

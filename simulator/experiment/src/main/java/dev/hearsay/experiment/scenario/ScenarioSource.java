@@ -39,7 +39,8 @@ public record ScenarioSource(String name, String text) {
     public static ScenarioSource read(String name, InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(MAX_BYTES + 1);
         if (bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException(name + " is longer than " + MAX_BYTES + " bytes: too long for a scenario");
+            throw new IllegalArgumentException(
+                    name + " is longer than " + MAX_BYTES + " bytes: too long for a scenario");
         }
         try {
             return new ScenarioSource(name, UnicodeText.decode(bytes));

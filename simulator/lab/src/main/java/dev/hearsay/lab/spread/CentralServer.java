@@ -8,17 +8,17 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * What gossip is compared with: node 0 is a server that sends to each of the others, one after the other, over an uplink that takes a while for each
- * message. Whoever gets one acknowledges it; to whoever has not acknowledged in time the server sends again, behind those who wait for their first. A
- * model for comparison, not a part of Hearsay.
+ * The baseline that gossip is compared with; no part of Hearsay. Node 0 is a server, and sends to each client in turn
+ * over an uplink that takes time for each message. Clients acknowledge. A client whose acknowledgement is overdue goes
+ * to the back of the queue.
  *
- * <p>A server that ends has forgotten who has it, and begins from the first when it is started again with what it has to say. A client that ends after
- * it has acknowledged, and is started again, gets nothing: nobody asks.
+ * <p>A restarted server has forgotten the acknowledgements, and begins again with the first client. A client that restarts
+ * after its acknowledgement gets nothing, because it never asks.
  */
 public final class CentralServer extends SpreadRun {
     private static final int SERVER = 0;
 
-    /** What travels. */
+    /** The kinds of packets. */
     private enum Packet {
         MESSAGE,
         ACK
@@ -31,7 +31,7 @@ public final class CentralServer extends SpreadRun {
     private final double timeoutNanos;
     private final int bytes;
 
-    /** To whom the server has to send, in this order. */
+    /** The clients that the server still has to send to, in order. */
     private final Deque<Integer> queue = new ArrayDeque<>();
 
     private final boolean[] acknowledged;
@@ -53,7 +53,7 @@ public final class CentralServer extends SpreadRun {
     }
 
     /**
-     * What decides a run.
+     * The settings of a run.
      *
      * @param nodes the server and its clients: 2 to {@value EntrySpread#MAX_NODES}
      * @param seed decides everything that is left to chance
@@ -85,7 +85,7 @@ public final class CentralServer extends SpreadRun {
         }
     }
 
-    /** Starts all, and has the server begin to send, at time 0. */
+    /** Starts all nodes at time 0. The server begins to send at once. */
     public static CentralServer start(Settings settings, SpreadListener listener) {
         CentralServer run = new CentralServer(settings, listener);
         run.beginAll();
@@ -140,7 +140,7 @@ public final class CentralServer extends SpreadRun {
         }
     }
 
-    /** The uplink is free: the next message that is still needed goes. */
+    /** Sends the next message that is still needed, if the uplink is free. */
     private void sendNext() {
         while (!sending && !queue.isEmpty()) {
             int client = queue.poll();

@@ -25,7 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** An entry of the shared state that spreads: {@link EntrySpread} starts it. */
+/** Spreads one entry of the shared state with the production code. {@link EntrySpread} starts it. */
 public final class EntryRun extends SpreadRun {
     private static final long WALL_START_MILLIS = 1_700_000_000_000L;
     private static final String MAP = "map";
@@ -45,7 +45,7 @@ public final class EntryRun extends SpreadRun {
     /** A request over a stream, or the reply to it. */
     private record OnStream(long stream, StateFrame frame, boolean reply) {}
 
-    /** Whoever has opened a stream waits no longer for a reply. */
+    /** The timeout of a stream's request. */
     private record StreamLimit(long stream) {}
 
     // By node.
@@ -63,7 +63,7 @@ public final class EntryRun extends SpreadRun {
         busy = new boolean[settings.nodes];
     }
 
-    /** All processes begin, and the first writes the entry. */
+    /** Starts all processes, and has node 0 write the entry. */
     void write() {
         beginAll();
         out.node = 0;
@@ -141,7 +141,7 @@ public final class EntryRun extends SpreadRun {
         return state;
     }
 
-    /** How the node stands to the entry after what it has done. */
+    /** Updates the node's {@link Standing} after an input. */
     private void look(int node) {
         StateVitals vitals = state(node).vitals();
         busy(node, vitals.telling() > 0 || vitals.wanted() > 0);
@@ -167,7 +167,7 @@ public final class EntryRun extends SpreadRun {
         return pushed && settings.state.exchangeNanos() > patience.toNanos();
     }
 
-    /** What a node does becomes events. */
+    /** Turns a node's output into events of the simulation. */
     private final class Out implements Outbox {
         private int node;
         private int source;
@@ -199,7 +199,7 @@ public final class EntryRun extends SpreadRun {
             EntryRun.this.schedule(node, (double) settings.config.streamTimeoutNanos(), new StreamLimit(stream));
         }
 
-        /** During the request, whose sender is the source. */
+        /** Replies to the sender of the request that is being handled. */
         @Override
         public void reply(long stream, StreamMessage reply) {
             stream(source, new OnStream(stream, frame(reply), true), reply, 1);

@@ -18,10 +18,10 @@ import java.time.Duration;
  * Not thread-safe.
  */
 public final class EntrySpread {
-    /** Most nodes. */
+    /** The most nodes. A guess, ten times what the lab offers. */
     public static final int MAX_NODES = 1 << 20;
 
-    /** Longest value of the entry, in bytes: what surely fits into a packet beside its name. No stream is opened then. */
+    /** The longest value of the entry. It always fits into a packet with its name, so no stream is needed. */
     public static final int MAX_ENTRY_BYTES = 1000;
 
     final int nodes;
@@ -36,7 +36,7 @@ public final class EntrySpread {
     }
 
     /**
-     * An entry among that many nodes, with the presets for a LAN, a LAN between them and seed 1 unless said otherwise.
+     * Returns the defaults for this many nodes: the LAN preset, a LAN between them, and seed 1.
      *
      * @throws IllegalArgumentException if the number is not 2 to {@value #MAX_NODES}
      */
@@ -45,26 +45,26 @@ public final class EntrySpread {
         return new EntrySpread(nodes);
     }
 
-    /** Decides everything that is left to chance. Any value; 1 unless said otherwise. */
+    /** Sets the seed of all random choices. The default is 1. */
     public EntrySpread seed(long value) {
         seed = value;
         return this;
     }
 
-    /** How state is shared: mode, fan-out, rounds and times. */
+    /** Sets how state is shared: mode, fan-out, rounds and times. */
     public EntrySpread state(StateConfig value) {
         state = value;
         return this;
     }
 
-    /** How long a node that has got the entry gathers before its first round. Zero or more; 1 ms unless said otherwise. */
+    /** Sets how long a node waits between getting the entry and its first round. The default is 1 ms. */
     public EntrySpread forwardDelay(Duration value) {
         config = config.toBuilder().forwardDelay(value).build();
         return this;
     }
 
     /**
-     * What the network does to packets: latency and loss.
+     * Sets the network's latency and loss.
      *
      * @throws IllegalArgumentException if it does anything else
      */
@@ -77,7 +77,7 @@ public final class EntrySpread {
     }
 
     /**
-     * Bytes of the entry's value, 32 unless said otherwise.
+     * Sets the length of the entry's value. The default is 32 bytes.
      *
      * @throws IllegalArgumentException if they are not 0 to {@value #MAX_ENTRY_BYTES}
      */

@@ -5,7 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is going to happen, in the order of its time, and at the same time in the order in which it was added: a heap over arrays.
+ * A priority queue of future events, as a heap over arrays. Events of the same time keep the order in which they were
+ * added.
  *
  * <p>Times are whole nanoseconds in a {@code double}, exact for the first 104 days: a browser computes with these many times faster than with numbers
  * of 64 bits.
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class EventHeap {
     private static final int FIRST_CAPACITY = 256;
 
-    /** By place in the heap: the number of the occurrence. Behind those that wait, the numbers that are free. */
+    /** The events' numbers, in heap order. The unused numbers follow them. */
     private int[] heap = new int[FIRST_CAPACITY];
 
     // By number of the occurrence.
@@ -36,12 +37,12 @@ final class EventHeap {
         number(0);
     }
 
-    /** How many occurrences wait. */
+    /** Returns the number of waiting events. */
     int size() {
         return size;
     }
 
-    /** Adds an occurrence: at which time, for which node, whence, and what it is. */
+    /** Adds an event with its time, its node, its source and its content. */
     void add(double time, int forNode, int from, Object thing) {
         if (size == heap.length) {
             grow();
@@ -55,7 +56,7 @@ final class EventHeap {
         rise(size++, number);
     }
 
-    /** Takes the first occurrence if its time is {@code until} or before; otherwise nothing happens. Returns whether it did. */
+    /** Takes the first event if its time is at most {@code until}, and returns whether it did. */
     boolean take(double until) {
         if (size == 0 || at[heap[0]] > until) {
             return false;
@@ -74,22 +75,22 @@ final class EventHeap {
         return true;
     }
 
-    /** When the occurrence taken last happens. */
+    /** Returns the time of the event that was taken last. */
     double time() {
         return takenAt;
     }
 
-    /** For which node it is. */
+    /** Returns that event's node. */
     int node() {
         return takenNode;
     }
 
-    /** Whence it comes. */
+    /** Returns that event's source. */
     int source() {
         return takenSource;
     }
 
-    /** What it is. */
+    /** Returns that event's content. */
     Object what() {
         return takenWhat;
     }

@@ -4,7 +4,7 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
 import java.util.List;
 
-/** 32 bits of what is said about an entry: what kind of frame it is, and what of it decides what its receiver does. */
+/** Hashes a frame to 32 bits: its kind, and the fields that decide what its receiver does. */
 final class FrameDigest {
     private FrameDigest() {}
 

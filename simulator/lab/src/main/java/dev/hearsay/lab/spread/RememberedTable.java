@@ -7,8 +7,8 @@ import dev.hearsay.sim.rumor.EverybodyTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members, all alive: one table for all nodes, as in {@link EverybodyTable}, but each member is made only once. Here they are so few that there is room for
- * them, and in a browser it takes long to make a name.
+ * One table of live members for all nodes, like {@link EverybodyTable}, but it caches each member. The lab has few
+ * enough for that, and making a name is slow in a browser.
  */
 final class RememberedTable extends ForwardingMemberTable {
     private final EverybodyTable table;
@@ -24,7 +24,7 @@ final class RememberedTable extends ForwardingMemberTable {
         members = new @Nullable Member[table.size()];
     }
 
-    /** The index of the member that has that address. */
+    /** Returns the index of the member at this address. */
     int indexOf(Address address) {
         return table.indexOf(address);
     }

@@ -3,10 +3,13 @@ package dev.hearsay.lab.spread;
 import dev.hearsay.sim.Latency;
 import java.util.Arrays;
 
-/** The network between the nodes: who is cut off from whom, and what becomes of each packet, by a hash of who has sent it to whom as which. */
+/**
+ * The network between the nodes, with its partitions. A packet's loss and latency follow from a hash of its sender, its
+ * receiver and the sender's count of packets.
+ */
 final class SpreadLinks {
-    /** Most partitions at a time: each is a bit of a number. */
-    static final int MOST_PARTITIONS = 31;
+    /** The most partitions at a time. Each takes one bit of an int. */
+    static final int MAX_PARTITIONS = 31;
 
     private static final int LOSS = 0x9E3779F9;
     private static final double ALL = 0x1p32;
@@ -31,12 +34,12 @@ final class SpreadLinks {
         loss(loss);
     }
 
-    /** From now on that share of packets is lost. */
+    /** Sets the share of packets that are lost. */
     void loss(double share) {
         lossBelow = share * ALL;
     }
 
-    /** Nothing gets from these to the rest any more, nor back. */
+    /** Cuts these nodes off from the rest, in both directions. */
     void partition(int[] nodes) {
         for (int node : nodes) {
             sides[node] |= 1 << partitions;
@@ -44,7 +47,7 @@ final class SpreadLinks {
         partitions++;
     }
 
-    /** How many partitions there are. */
+    /** Returns the number of partitions. */
     int partitions() {
         return partitions;
     }
@@ -54,13 +57,13 @@ final class SpreadLinks {
         partitions = 0;
     }
 
-    /** How long the next packet from one to the other takes, in nanoseconds; -1 if it is lost. */
+    /** Returns the latency of the next packet in nanoseconds, or -1 if it is lost. */
     long nanos(int from, int to) {
         int fate = fate(from, to);
         return lossBelow > 0 && share(mixed(fate ^ LOSS)) < lossBelow ? -1 : nanos(from, to, fate);
     }
 
-    /** The same on a stream, where nothing gets lost: -1 only if the two are cut off from each other. */
+    /** Returns the latency on a stream, which loses nothing; -1 only across a partition. */
     long streamNanos(int from, int to) {
         return nanos(from, to, fate(from, to));
     }
@@ -73,7 +76,7 @@ final class SpreadLinks {
         return sides[from] != sides[to] ? -1 : latency.nanos(((long) mixed(fate ^ more) << Integer.SIZE) ^ fate);
     }
 
-    /** The bits as a number from 0 to below 2^32. */
+    /** Returns the bits as an unsigned number. */
     private static double share(int bits) {
         return bits < 0 ? bits + ALL : bits;
     }

@@ -3,16 +3,16 @@ package dev.hearsay.lab.spread;
 /** Hears what happens while time passes in a {@link SpreadRun}. It may read the run, but not change it. Times are virtual nanoseconds, whole
  * numbers. */
 public interface SpreadListener {
-    /** The entry came to the node that wrote it from nobody. */
+    /** The source of the entry for the node that wrote it. */
     int NOBODY = -1;
 
-    /** A packet that was sent at that time and is not going to arrive. */
+    /** The arrival time of a lost packet. */
     double LOST = -1;
 
     /** Takes no notice. */
     SpreadListener NONE = new SpreadListener() {};
 
-    /** What a node has to do with the entry. */
+    /** Whether a node has the entry, and spreads it. */
     enum Standing {
         /** It has not got it. */
         HAS_NOT,
@@ -22,13 +22,13 @@ public interface SpreadListener {
         QUIET
     }
 
-    /** How the process of a node is. */
+    /** The state of a node's process. */
     enum ProcessState {
         /** It runs. */
         UP,
-        /** It stands still, and what is for it waits. */
+        /** It is paused, and its inputs wait. */
         PAUSED,
-        /** It is gone, and what it knew. */
+        /** It has ended, and lost its state. */
         DOWN
     }
 
@@ -40,13 +40,13 @@ public interface SpreadListener {
      */
     default void onPacket(int from, int to, double now, double arrives, boolean entry) {}
 
-    /** The same over a stream; unless told otherwise, it is shown as a packet. */
+    /** A node has sent a message over a stream. By default it is reported as a packet. */
     default void onStream(int from, int to, double now, double arrives, boolean entry) {
         onPacket(from, to, now, arrives, entry);
     }
 
     /**
-     * A node stands otherwise to the entry.
+     * A node's {@link Standing} has changed.
      *
      * @param source who gave it the entry, if it has got it now; otherwise {@link #NOBODY}
      */

@@ -13,11 +13,11 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Something that node 0 has at virtual time 0 and all others are to get. Faults take effect at the current moment; time passes only in {@link
- * #step} and {@link #advance}. Not thread-safe.
+ * Simulates how an entry spreads from node 0, which has it at virtual time 0. Faults take effect at once, and time
+ * passes only in {@link #step} and {@link #advance}. Not thread-safe.
  *
- * <p>A process that is started again has lost what it knew. One that stands still takes what waited when it goes on, in the order in which it came:
- * of packets the first {@value SimNode#SOCKET_PACKETS}.
+ * <p>A restarted process has lost its state. A paused one takes its waiting inputs in order when it resumes, but only the
+ * first {@value SimNode#SOCKET_PACKETS} packets.
  */
 public abstract class SpreadRun {
     static final long STEP = 0x9E3779B97F4A7C15L;
@@ -31,7 +31,7 @@ public abstract class SpreadRun {
     private final Standing[] standings;
     private final int[] starts;
 
-    /** What waits for the processes that stand still. Looked up only. */
+    /** The inputs that wait for each paused process. Never iterated. */
     private final Map<Integer, Waiting> waiting = new HashMap<>();
 
     private double now;
@@ -47,7 +47,7 @@ public abstract class SpreadRun {
     private int informed;
     private int running;
 
-    /** What is for a process that stands still. */
+    /** The inputs that wait for one paused process. */
     private static final class Waiting {
         final Deque<Runnable> inputs = new ArrayDeque<>();
         int packets;
@@ -65,25 +65,25 @@ public abstract class SpreadRun {
 
     // ---- what the nodes do
 
-    /** A process begins there, which knows nothing. */
+    /** Starts a process without any state. */
     abstract void begin(int node);
 
-    /** The process there is gone. */
+    /** Discards an ended process. */
     abstract void end(int node);
 
-    /** The process there takes a packet from another node, or a timer if the source is below 0. */
+    /** Gives a process a packet from another node, or a timer if the source is negative. */
     abstract void take(int node, int source, Object what);
 
-    /** What of a packet or timer is not the same in all of them. */
+    /** Returns a hash of a packet's or timer's content, for the trace. */
     abstract int digest(Object what);
 
-    /** Whether a process has something to do that does not wait for the next exchange. */
+    /** Returns whether any process has work to do before its next exchange. */
     abstract boolean works();
 
-    /** Whether nothing more begins within that time if nobody works. */
+    /** Returns whether no exchange begins within this time. */
     abstract boolean idles(Duration patience);
 
-    /** All processes begin, at time 0. Nobody is told. */
+    /** Starts all processes at time 0, without telling the listener. */
     final void beginAll() {
         for (int node = 0; node < processes.length; node++) {
             processes[node] = ProcessState.UP;
@@ -97,12 +97,12 @@ public abstract class SpreadRun {
         begin(node);
     }
 
-    /** The number of the process there among all that have run there: 1 for the first. */
+    /** Returns how many processes have started on this node. */
     final int starts(int node) {
         return starts[node];
     }
 
-    /** A node sends a packet of that length. */
+    /** Sends a packet of this length. */
     final void send(int from, int to, Object what, int length, boolean entry) {
         packets++;
         bytes += length;
@@ -118,7 +118,7 @@ public abstract class SpreadRun {
     }
 
     /**
-     * A node sends something over a stream. It never arrives if the two are cut off from each other.
+     * Sends a message over a stream. It never arrives across a partition.
      *
      * @param legs how many links between the two it takes: three for a request, with the handshake, one for a reply
      */
@@ -140,12 +140,12 @@ public abstract class SpreadRun {
         listener.onStream(from, to, now, now + takes, entry);
     }
 
-    /** The process there gets this back after so many nanoseconds, unless it has ended. */
+    /** Sets a timer, in nanoseconds. It is dropped if the process ends first. */
     final void schedule(int node, double delay, Object what) {
         events.add(now + delay, node, -1 - starts[node], what);
     }
 
-    /** How the node stands to the entry now, and who gave it that if it has just got it. */
+    /** Records a node's standing, and its source if it has just got the entry. */
     final void stands(int node, Standing after, int source) {
         Standing before = standings[node];
         if (after != before) {
@@ -158,13 +158,14 @@ public abstract class SpreadRun {
 
     // ---- time
 
-    /** Virtual nanoseconds since the start. */
+    /** Returns the virtual nanoseconds since the start. */
     public final long now() {
         return (long) now;
     }
 
     /**
-     * Lets the next thing happen, if it does up to and including that moment; else time comes to that moment. Whether it did.
+     * Runs the next event if it is due by {@code until}, and returns whether it did. Otherwise time advances to {@code
+     * until}.
      *
      * @param until virtual nanoseconds, a whole number
      */
@@ -181,7 +182,7 @@ public abstract class SpreadRun {
         arrived += packet ? 1 : 0;
         boolean earlier = !packet && starts[node] != -1 - source;
         if (processes[node] == ProcessState.DOWN || earlier) {
-            // Nobody is there, or somebody else than who has asked for the timer.
+            // The node is down, or the timer belongs to an earlier process.
             missed += packet ? 1 : 0;
         } else if (processes[node] == ProcessState.UP) {
             give(node, source, what);
@@ -254,7 +255,7 @@ public abstract class SpreadRun {
     }
 
     /**
-     * The process stands still, as in a long garbage collection.
+     * Pauses the process, as a long garbage collection does.
      *
      * @throws IllegalArgumentException if there is no such node
      * @throws IllegalStateException if its process is down or stands still already
@@ -268,7 +269,7 @@ public abstract class SpreadRun {
     }
 
     /**
-     * The process goes on, and takes what has waited for it, all at this moment.
+     * Resumes the process. It takes all waiting inputs at once.
      *
      * @throws IllegalArgumentException if there is no such node
      * @throws IllegalStateException if its process does not stand still
@@ -287,16 +288,16 @@ public abstract class SpreadRun {
     }
 
     /**
-     * Nothing gets from these to the rest any more, nor back, in addition to earlier partitions.
+     * Cuts these nodes off from the rest, in both directions. Earlier partitions stay.
      *
      * @throws IllegalArgumentException if there is no such node
-     * @throws IllegalStateException if there are {@value SpreadLinks#MOST_PARTITIONS} partitions already
+     * @throws IllegalStateException if there are {@value SpreadLinks#MAX_PARTITIONS} partitions already
      */
     public final void partition(int... some) {
         for (int node : some) {
             check(node);
         }
-        if (links.partitions() == SpreadLinks.MOST_PARTITIONS) {
+        if (links.partitions() == SpreadLinks.MAX_PARTITIONS) {
             throw new IllegalStateException(
                     "there are " + links.partitions() + " partitions already: heal before there is another");
         }
@@ -304,14 +305,14 @@ public abstract class SpreadRun {
         links.partition(some);
     }
 
-    /** All partitions end. */
+    /** Ends all partitions. */
     public final void heal() {
         note("heal");
         links.heal();
     }
 
     /**
-     * From now on that share of packets is lost.
+     * Sets the share of packets that are lost.
      *
      * @throws IllegalArgumentException if it is not 0 to 1
      */
@@ -358,32 +359,35 @@ public abstract class SpreadRun {
 
     // ---- what happened
 
-    /** How the process of that node is. */
+    /** Returns the state of a node's process. */
     public final ProcessState process(int node) {
         check(node);
         return processes[node];
     }
 
-    /** How that node stands to the entry. */
+    /** Returns whether a node has the entry, and spreads it. */
     public final Standing standing(int node) {
         check(node);
         return standings[node];
     }
 
     /**
-     * Whether nothing more will come of it: all processes have the entry and none tells it any more; or none tells or asks, no packet is under way, and
-     * whoever looks for it from time to time does so more rarely than that.
+     * Returns whether the run has come to rest. No process may be spreading or fetching the entry. Either all have it,
+     * or no packet is under way and the next exchange is more than {@code patience} away.
      */
     public final boolean settled(Duration patience) {
         return !works() && (informed == running || (packets - lost == arrived && waiting.isEmpty() && idles(patience)));
     }
 
-    /** A hash of every input and every fault so far, with time, place, source and content: equal hashes, equal runs. */
+    /**
+     * Returns a hash of all inputs and faults so far, with time, node, source and content. Equal hashes mean equal
+     * runs.
+     */
     public final long traceHash() {
         return hash.value();
     }
 
-    /** What all nodes together have done. */
+    /** Returns the counters of all nodes together. */
     public final SpreadTotals totals() {
         return new SpreadTotals(inputs, packets, bytes, copies, lost, missed, overflowed, informed, running);
     }

@@ -1,7 +1,7 @@
 package dev.hearsay.lab.spread;
 
 /**
- * What a run has done since it began, all nodes together.
+ * The counters of a run, for all nodes together.
  *
  * @param inputs packets and timers that processes have taken
  * @param packets sent, whatever became of them

@@ -154,7 +154,7 @@ class EntryRunTest {
         refused("node 3 is down", () -> run.pause(3));
         run.pause(4);
         refused("node 4 stands still already", () -> run.pause(4));
-        for (int i = 0; i < SpreadLinks.MOST_PARTITIONS; i++) {
+        for (int i = 0; i < SpreadLinks.MAX_PARTITIONS; i++) {
             run.partition(i);
         }
         refused("there are 31 partitions already: heal before there is another", () -> run.partition(1));

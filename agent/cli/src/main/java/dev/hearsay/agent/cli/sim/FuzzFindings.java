@@ -14,7 +14,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Saves each finding at once, so that a stopped run loses none, and later replaces it with the reduced scenario. */
 final class FuzzFindings {
-    private static final int MOST_REDUCING_RUNS = 5_000;
+    /** The most runs spent on reducing one finding. A guess; {@code -reduce} limits the time as well. */
+    private static final int MAX_REDUCING_RUNS = 5_000;
 
     private final Runner runner;
     private final Duration reducing;
@@ -46,7 +47,7 @@ final class FuzzFindings {
         while (reported < saved.size()) {
             Finding finding = saved.get(reported++);
             Reducer.Reduced reduced = Reducer.reduce(
-                    runner, finding, reducing, reducing.isZero() ? 0 : MOST_REDUCING_RUNS, line::reducing);
+                    runner, finding, reducing, reducing.isZero() ? 0 : MAX_REDUCING_RUNS, line::reducing);
             Path file = write(reported, finding, reduced);
             line.clear();
             out.println();

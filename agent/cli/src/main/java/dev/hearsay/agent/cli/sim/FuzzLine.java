@@ -21,7 +21,7 @@ final class FuzzLine implements AutoCloseable {
     void at(Fuzzer.State state) {
         double seconds = Math.max(state.seconds(), 1e-9);
         line.update(() -> Unit.COUNT.show((double) state.runs())
-                + (runs == SimFuzzCommand.MOST_RUNS ? "" : " of " + Unit.COUNT.show((double) runs)) + " scenarios, "
+                + (runs == SimFuzzCommand.MAX_RUNS ? "" : " of " + Unit.COUNT.show((double) runs)) + " scenarios, "
                 + Unit.PER_SECOND.show(state.runs() / seconds) + ", "
                 + Unit.SECONDS.show(Math.floor(state.virtualSeconds()))
                 + " of virtual time, " + Unit.COUNT.show(Math.floor(state.inputs() / seconds)) + " inputs/s, "

@@ -13,7 +13,7 @@ import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** A command that is given a scenario, and what to change in it. */
+/** A command that takes a scenario, and flags that change it. */
 abstract class ScenarioTask extends SimTask {
 
     private static final String STANDARD_INPUT = "-";
@@ -59,7 +59,7 @@ abstract class ScenarioTask extends SimTask {
         super(out, err);
     }
 
-    /** The one word that must be given. */
+    /** Returns the only argument. */
     final String word() throws UsageException {
         if (words.size() != 1) {
             throw new UsageException("one scenario must be given: a file, '-', or a name of 'hearsay sim list'; not "
@@ -68,7 +68,7 @@ abstract class ScenarioTask extends SimTask {
         return words.get(0);
     }
 
-    /** The scenario that is asked for, with all variations. */
+    /** Reads the scenario, and applies the variations. */
     final Scenario scenario() throws UsageException, IOException {
         ScenarioSource source = source(word());
         return ScenarioFile.read(source.name(), source.text(), variations());
@@ -84,7 +84,7 @@ abstract class ScenarioTask extends SimTask {
         }
     }
 
-    /** What to change in the scenario: the short forms first, so that -set has the last word. */
+    /** Returns the variations. The short forms come first, so that {@code -set} overrides them. */
     final List<Variation> variations() throws UsageException {
         List<Variation> all = new ArrayList<>();
         shortForm(all, "cluster.members", members);
@@ -106,7 +106,7 @@ abstract class ScenarioTask extends SimTask {
         }
     }
 
-    /** The seed that is asked for, or the scenario's. */
+    /** Returns the seed of {@code -seed}, or else the scenario's. */
     final long seed(Scenario scenario) throws UsageException {
         return seed.isEmpty() ? scenario.seed() : FlagValues.seed("-seed", seed);
     }

@@ -10,7 +10,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 
-/** {@code hearsay sim}: finds the command behind it. */
+/** {@code hearsay sim}, which lists its subcommands and finds them by name. */
 @Command(name = "sim", customSynopsis = "hearsay sim <command> [<args>]")
 public final class SimCommand extends CliCommand {
     /** All commands, in the order of the help. */
@@ -28,15 +28,15 @@ public final class SimCommand extends CliCommand {
             new Entry(
                     "validate", "Measures again what the papers about gossip have published", SimValidateCommand::new));
 
-    /** A command: its name, what it does in a line, and how it is made for an output and an error stream. */
+    /** A subcommand with its one-line summary. {@code maker} takes the output and the error stream. */
     private record Entry(String name, String does, BiFunction<PrintStream, PrintStream, Callable<Integer>> maker) {}
 
-    /** Commands that write there. */
+    /** Makes a command whose subcommands print to these streams. */
     public SimCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
-    /** The command of that name; null if there is none. */
+    /** Returns the subcommand of this name, or null. */
     public @Nullable Callable<Integer> command(String name) {
         return COMMANDS.stream()
                 .filter(entry -> entry.name().equals(name))
@@ -45,7 +45,7 @@ public final class SimCommand extends CliCommand {
                 .orElse(null);
     }
 
-    /** All commands by name, in order. */
+    /** Returns all subcommands by name, in the order of the help. */
     public Map<String, Callable<Integer>> commands() {
         Map<String, Callable<Integer>> commands = new LinkedHashMap<>();
         COMMANDS.forEach(entry -> commands.put(entry.name(), entry.maker().apply(out, err)));
@@ -58,7 +58,7 @@ public final class SimCommand extends CliCommand {
         return 0;
     }
 
-    /** What there is. */
+    /** Returns the help text. */
     public String usage() {
         StringBuilder commands = new StringBuilder();
         COMMANDS.forEach(entry -> commands.append(String.format("    %-10s%s%n", entry.name(), entry.does())));

@@ -48,11 +48,14 @@ import picocli.CommandLine.Parameters;
             "Exits with 0 if nothing went wrong, 2 if something did, 1 if there is something wrong with the input."
         })
 final class SimFuzzCommand extends SimTask {
-    static final int MOST_RUNS = 1_000_000_000;
-    private static final int DEFAULT_RUNS = 1_000;
-    private static final int MOST_MINUTES = 100_000;
+    /** The limit of {@code -runs}. It also stands for no limit, as no machine gets that far. */
+    static final int MAX_RUNS = 1_000_000_000;
 
-    /** A seed that can be typed. */
+    private static final int DEFAULT_RUNS = 1_000;
+    /** The limit of {@code -minutes}: about ten weeks. A guess. */
+    private static final int MAX_MINUTES = 100_000;
+
+    /** A random seed stays below this, so that it is easy to type. */
     private static final int SEEDS = 1_000_000;
 
     @Option(
@@ -165,10 +168,9 @@ final class SimFuzzCommand extends SimTask {
         if (!words.isEmpty()) {
             throw new UsageException("'" + words.get(0) + "': scenarios are made here, none can be given");
         }
-        int time = FlagValues.number("-minutes", minutes, 0, MOST_MINUTES);
-        long most = runs.isEmpty()
-                ? (time == 0 ? DEFAULT_RUNS : MOST_RUNS)
-                : FlagValues.number("-runs", runs, 1, MOST_RUNS);
+        int time = FlagValues.number("-minutes", minutes, 0, MAX_MINUTES);
+        long most =
+                runs.isEmpty() ? (time == 0 ? DEFAULT_RUNS : MAX_RUNS) : FlagValues.number("-runs", runs, 1, MAX_RUNS);
         return new Fuzzer.Plan(
                 seed(),
                 most,

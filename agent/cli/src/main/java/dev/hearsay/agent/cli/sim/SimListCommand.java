@@ -26,6 +26,7 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Examples:", "  hearsay sim list"})
 final class SimListCommand extends SimTask {
+    /** The width of the output, in columns: that of the help. */
     private static final int WIDTH = 100;
 
     @Option(names = "-format", order = 1, paramLabel = "text|json", description = "How to print. Default: text.")
@@ -65,7 +66,7 @@ final class SimListCommand extends SimTask {
                 scenario.name(),
                 scenario.members().count(),
                 Durations.text(scenario.duration()));
-        // What a scenario is about is told in its first sentence.
+        // Show only the first sentence of the description.
         List<String> lines =
                 Columns.wrap(scenario.about().replaceFirst("(?s)(?<=[.])\\s.*", ""), WIDTH - head.length());
         out.println(head + lines.get(0));

@@ -116,7 +116,7 @@ final class SimReplayCommand extends ScenarioTask {
         return new TraceOptions(begin, end, shown);
     }
 
-    /** A run is known by its hash; until its end, nothing can be said. */
+    /** Compares the trace hashes, which only a replay to the end can do. */
     private int compare(RunResult before, RunResult now) {
         if (now.seconds() < before.seconds()) {
             err.println("Replayed up to " + Unit.SECONDS.show(now.seconds()) + " of "

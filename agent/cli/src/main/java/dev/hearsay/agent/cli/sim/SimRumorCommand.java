@@ -32,7 +32,9 @@ import picocli.CommandLine.Option;
             "  hearsay sim rumor -members=1000 -format=json"
         })
 final class SimRumorCommand extends SimTask {
+    /** The limit of {@code -fanout}. A guess, far above any useful value. */
     private static final int MAX_FANOUT = 1_000;
+
     private static final double[] SHARES = {0.5, 0.9, 0.99};
 
     @Option(names = "-members", order = 1, paramLabel = "N", description = "How many there are. Default: 1000000.")
@@ -101,7 +103,7 @@ final class SimRumorCommand extends SimTask {
                 return share;
             }
         } catch (NumberFormatException e) {
-            // It is told below, with the rule.
+            // Reported below, with the rule.
         }
         throw UsageException.invalid("-loss", loss, "must be a share, 0 % to below 100 %, or 0 to below 1");
     }

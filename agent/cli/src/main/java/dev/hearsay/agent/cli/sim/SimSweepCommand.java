@@ -88,7 +88,7 @@ final class SimSweepCommand extends SimTask {
     }
 
     private int spark() throws SweepException, IOException, InterruptedException {
-        // What is wrong with the sweep is told here, and not by a cluster some time later.
+        // Check the flags here, so that a mistake is not reported by the cluster minutes later.
         flags.plan();
         flags.folder();
         flags.metrics();

@@ -12,22 +12,22 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** A command about the simulator. Whatever is wrong with its input ends with 1 and one line for each mistake. */
+/** The base of the simulator's commands. It prints a line for each mistake in the input, and exits with 1. */
 abstract class SimTask extends CliCommand {
-    /** Everything expected came true. */
+    /** The exit code if all expectations were met. */
     static final int PASSED = 0;
 
-    /** Something in the input is wrong; nothing, or not all, was done. */
+    /** The exit code if the input is wrong. Part of the work may have been done. */
     static final int BAD_INPUT = 1;
 
-    /** It ran, and something expected did not come true, or an invariant broke. */
+    /** The exit code if an expectation was not met or an invariant broke. */
     static final int FAILED = 2;
 
     SimTask(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
-    /** Does it; returns the exit code. */
+    /** Does the work, and returns the exit code. */
     abstract int run() throws UsageException, IOException, SweepException, CompareException;
 
     @Override
@@ -45,7 +45,7 @@ abstract class SimTask extends CliCommand {
         return BAD_INPUT;
     }
 
-    /** Java's messages are often the name of the file alone. */
+    /** Returns the file and what is wrong with it. Java's message often has only the name. */
     private static String reason(IOException e) {
         String what = e instanceof NoSuchFileException
                 ? "there is no such file"

@@ -94,7 +94,7 @@ final class SimValidateCommand extends SimTask {
         try {
             Files.writeString(Path.of(file), page, StandardCharsets.UTF_8);
         } catch (IOException e) {
-            // What took minutes is not lost with the file.
+            // Print the page, which took minutes to make.
             out.print(page);
             throw e;
         }
@@ -114,7 +114,7 @@ final class SimValidateCommand extends SimTask {
         return sections.isEmpty() ? Validation.sections() : sections;
     }
 
-    /** What repeats this, for the page; the number of threads changes nothing. */
+    /** Returns the command that reproduces the page. It leaves out {@code -threads}, which changes no figure. */
     private String command(long number) {
         StringBuilder text = new StringBuilder("hearsay sim validate");
         names.forEach(name -> text.append(" --section ").append(name));

@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Spark's own program that brings another program to a cluster. Hearsay has no Spark in it: that would be three times its size, and of
- * the wrong version.
+ * Runs a sweep through the user's {@code spark-submit}. Hearsay does not bundle Spark, which would be three times its
+ * size and might not match the cluster's version.
  *
- * @param program the script
- * @param jar what is run there
+ * @param program {@code spark-submit}
+ * @param jar the program that Spark runs
  */
 record SparkSubmit(Path program, Path jar) {
-    /** Where the jar is, if it is not beside the program. */
+    /** The environment variable that names the jar, if it is not beside {@code hearsay.jar}. */
     static final String JAR_VARIABLE = "HEARSAY_SPARK_JAR";
 
     private static final String JAR = "hearsay-sim-spark.jar";
@@ -26,7 +26,7 @@ record SparkSubmit(Path program, Path jar) {
     private static final String MAIN = "dev.hearsay.spark.SparkSweep";
 
     /**
-     * Finds both.
+     * Finds {@code spark-submit} and the jar.
      *
      * @param environment of the process: {@code SPARK_HOME}, {@code PATH}, {@value #JAR_VARIABLE}
      * @param here the folder of this program's jar
@@ -75,7 +75,7 @@ record SparkSubmit(Path program, Path jar) {
                 + ": build it with 'mvn -pl :hearsay-sim-spark -am package -DskipTests', or set " + JAR_VARIABLE);
     }
 
-    /** Where the jar is that this class was loaded from. */
+    /** Returns the folder of the jar that holds this class. */
     static Path folderOfThisProgram() {
         try {
             Path code = Path.of(SparkSubmit.class
@@ -91,7 +91,7 @@ record SparkSubmit(Path program, Path jar) {
     }
 
     /**
-     * Runs it, with this process's input and output.
+     * Runs {@code spark-submit} with this process's input and output.
      *
      * @param master which cluster; empty for what Spark's configuration says
      * @return its exit code
@@ -103,7 +103,7 @@ record SparkSubmit(Path program, Path jar) {
                 .waitFor();
     }
 
-    /** The command line: the driver stays here, where the scenario and the folder are. */
+    /** Returns the command line. Spark's driver stays on this machine, which has the scenario and the output folder. */
     List<String> command(String master, List<String> arguments) {
         List<String> command = new ArrayList<>(List.of(program.toString()));
         if (!master.isEmpty()) {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * </pre>
  */
 public final class FilterParser {
-    /** Deepest nesting of parentheses and {@code not}. */
+    /** The deepest nesting of parentheses and {@code not}. A guess, far below what the stack holds. */
     static final int MAX_DEPTH = 32;
 
     private final Tokens tokens;

@@ -35,7 +35,7 @@ final class Selector {
         }
     };
 
-    /** What an absent map key reads as: it is empty, and equals, contains and matches nothing. */
+    /** The value of an absent map key. It is empty, and does not equal, contain or match anything. */
     private static final List<String> ABSENT = List.of();
 
     private final String name;

@@ -35,11 +35,18 @@ import org.jspecify.annotations.Nullable;
  * <p>Any thread may call {@link #changed}. All else runs on the event loop.
  */
 public final class BlockingQueries {
-    /** Most views without a held request. The least recently used is forgotten, and gets a new index when it returns. */
+    /**
+     * The most views without a held request. The least recently used is forgotten, and gets a new index when it
+     * returns. A guess.
+     */
     static final int MAX_IDLE_VIEWS = 16_384;
-    /** Most bytes of answers that are kept. The least recently used is rendered again when needed, with the same index. */
+    /**
+     * The most bytes of cached answers. The least recently used is rendered again when needed, with the same index. A
+     * guess.
+     */
     static final int MAX_CACHED_BYTES = 8 << 20;
 
+    /** A wait is up to a sixteenth longer than asked, as in Consul, so that clients do not all return at once. */
     private static final int JITTER_FRACTION = 16;
 
     private final ScheduledExecutorService loop;
@@ -206,7 +213,7 @@ public final class BlockingQueries {
         }
     }
 
-    /** What equal requests share. */
+    /** The index, the last answer's digest and the held requests of one question. */
     private static final class View {
         final ByteBuffer key;
         final Set<CompletableFuture<Reply>> held = new LinkedHashSet<>(2);

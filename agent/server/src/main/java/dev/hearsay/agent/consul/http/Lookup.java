@@ -4,7 +4,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A read that can block, in two steps.
+ * A read that can block. It is split into a cheap look at the data and the rendering of an answer.
  *
  * @param topic the changes after which it is read again
  * @param source reads all that the answer depends on, cheaply, as an immutable value with {@code equals}

@@ -29,7 +29,9 @@ public record Request(
         Map<String, List<String>> parameters,
         boolean acceptsText,
         byte[] body) {
+    /** Consul's default for {@code ?wait}. */
     static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
+    /** Consul's limit for {@code ?wait}. */
     static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     /** The parameters on which the content of an answer depends. */

@@ -4,9 +4,9 @@ import java.util.IdentityHashMap;
 
 /** Bounds the memory that clients hold by not reading. An answer that many connections share counts once. */
 final class UnsentAnswers {
-    /** From this many bytes on, a read that would add to them gets 429. */
+    /** From this many bytes on, a read that would add to them gets 429. A guess. */
     static final int MAX_BYTES = 64 << 20;
-    /** Answers up to this size always go out, so the result of a write is never replaced. */
+    /** Answers up to this size always go out, so the result of a write is never replaced. A guess. */
     private static final int SMALL_BYTES = 4096;
 
     private final IdentityHashMap<byte[], Integer> senders = new IdentityHashMap<>();

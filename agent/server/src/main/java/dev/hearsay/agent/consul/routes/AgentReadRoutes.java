@@ -186,7 +186,7 @@ public final class AgentReadRoutes {
                 : instance.status().text();
     }
 
-    /** Load balancers read the HTTP status alone. */
+    /** Maps the worst status to an HTTP status, which is all that load balancers read. */
     private static Reply verdict(Request request, ServiceInstance worst, Object details) {
         int status = switch (worst.status()) {
             case PASSING -> 200;

@@ -32,7 +32,9 @@ public final class EventRoutes {
     /** How many events are listed, as in Consul. */
     private static final int MAX_RECENT = 256;
 
+    /** How long a request waits for the agent to hear its own event. A guess, far above the usual moment. */
     private static final int OWN_EVENT_SECONDS = 30;
+
     private static final List<String> FILTERS = List.of("node", "service", "tag");
 
     private final Cluster cluster;

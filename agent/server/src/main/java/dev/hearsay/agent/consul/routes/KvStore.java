@@ -19,13 +19,13 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Consul's keys and values in the shared map {@value #MAP}, and the indexes of the keys that have been read. */
 public final class KvStore {
     static final String MAP = "kv";
-    /** How many deletions are under way at a time, so that a large tree does not hold up the node's thread. */
+    /** How many deletions are under way at a time, so that a large tree does not hold up the node's thread. A guess. */
     private static final int DELETE_BATCH = 256;
 
     private final State state;
     private final State.SharedMap<byte[]> map;
     private final IndexClock clock;
-    /** At most one for each key of the map: a deletion removes it. */
+    /** The revisions of the keys that have been read. Deleting a key removes its revision. */
     private final Map<Bytes, Revision> revisions = new ConcurrentHashMap<>();
 
     public KvStore(State state, IndexClock clock) {

@@ -22,7 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /** The writes of {@code /v1/agent}: services, checks, reports of TTL checks, and maintenance. */
 public final class RegistrationRoutes {
+    /** The most distinct warnings that are logged. A guess. */
     private static final int MAX_WARNINGS = 64;
+
     private static final Logger LOG = LoggerFactory.getLogger(RegistrationRoutes.class);
 
     private final AgentServices services;
@@ -64,7 +66,7 @@ public final class RegistrationRoutes {
         }
     }
 
-    /** A client that reaches another agent than at its registration must learn that nothing has changed. */
+    /** Answers 404 for an unknown id. A client that has reached the wrong agent must learn that nothing was removed. */
     private static CompletableFuture<Void> remove(
             Request request, String kind, Function<String, CompletableFuture<Boolean>> removal) {
         String id = request.requiredName(kind + " ID");

@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ol>
  *   <li>On loopback, {@code Host} must name loopback. Otherwise a page could point its own name at 127.0.0.1 (DNS rebinding).
- *   <li>Pages of other origins are refused. They cannot read an answer, but {@code POST /v1/leave} needs none.
+ *   <li>Commands from pages of other origins are refused. Such a page cannot read an answer, but {@code POST /v1/leave}
+ *       needs none. Consul's address refuses their reads too.
  *   <li>If there is a token, the client must present it. Without a token, only a loopback address admits anybody.
  * </ol>
  */
