@@ -47,7 +47,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.hearsay.gossipsub.sim</Automatic-Module-Name>
-              <Public-Packages>dev.hearsay.gossipsub.sim</Public-Packages>
+              <Public-Packages>dev.hearsay.gossipsub.testing</Public-Packages>
             </manifestEntries>
           </archive>
         </configuration>
