@@ -4,8 +4,10 @@ import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +23,9 @@ final class AddressBook {
 
     private final Map<PeerId, Target> entries = new LinkedHashMap<>();
 
+    /** Saved addresses that this run does not use. They stay in the file. */
+    private final Set<Multiaddr> aside = new LinkedHashSet<>();
+
     /** Adds an address of an earlier run, which has a peer id. */
     void restore(Multiaddr address, long now) {
         PeerId id = address.peerId().orElseThrow();
@@ -31,6 +36,13 @@ final class AddressBook {
         if (entry != null) {
             entry.proven = true;
         }
+        if (entry == null || !entry.addresses.contains(address)) {
+            setAside(address);
+        }
+    }
+
+    void setAside(Multiaddr address) {
+        aside.add(address);
     }
 
     /** Notes a peer's addresses, unless newer ones are known. Returns null if there is no room. */
@@ -76,12 +88,12 @@ final class AddressBook {
         return entries.size();
     }
 
-    /** Returns the addresses that are worth saving. */
-    List<Multiaddr> proven() {
-        return entries.values().stream()
-                .filter(entry -> entry.proven)
-                .flatMap(entry -> entry.addresses.stream())
-                .toList();
+    /** Returns the addresses of the peers that have answered, and those that were set aside. */
+    List<Multiaddr> toSave() {
+        Set<Multiaddr> all = new LinkedHashSet<>();
+        entries.values().stream().filter(entry -> entry.proven).forEach(entry -> all.addAll(entry.addresses));
+        all.addAll(aside);
+        return List.copyOf(all);
     }
 
     private boolean evict() {

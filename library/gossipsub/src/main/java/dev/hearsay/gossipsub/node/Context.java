@@ -4,6 +4,7 @@ import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Router;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** What the parts of one peer share. The router and the counters belong to the loop. */
 final class Context {
@@ -14,6 +15,9 @@ final class Context {
     final Executor workers;
     final Futures futures;
     final Backpressure backpressure;
+
+    /** Set once, by whoever closes the peer. */
+    final AtomicBoolean closed = new AtomicBoolean();
 
     long published;
     long publishesFailed;
@@ -39,7 +43,7 @@ final class Context {
     void checkSize(String what, int bytes) {
         if (bytes > settings.maxMessageBytes()) {
             throw new IllegalArgumentException("the " + what + " has " + bytes + " bytes, and the limit is "
-                    + settings.maxMessageBytes() + "; raise maxMessageBytes on all peers, or send it in parts");
+                    + settings.maxMessageBytes() + " (maxMessageBytes); send it in parts");
         }
     }
 }

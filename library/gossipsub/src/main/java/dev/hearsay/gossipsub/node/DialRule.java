@@ -32,9 +32,9 @@ final class DialRule {
         allowed = networks == null || none ? null : AllowList.of(networks);
     }
 
-    /** Notes the IP address at which one of the user's seeds has answered. */
-    void reachedSeed(Multiaddr remote) {
-        seedScopes.add(scope(remote));
+    /** Notes the IP address of one of the user's seeds. */
+    void addSeed(Multiaddr address) {
+        seedScopes.add(scope(address));
     }
 
     /** Returns whether an address that the peer at {@code source} has named may be dialed. */

@@ -67,12 +67,18 @@ final class Discovery {
         rule = new DialRule(settings.allowed());
         random = new Prng(context.host.randomSeed());
         long now = context.host.now();
-        settings.seeds().forEach(address -> seeds.add(new Target(List.of(address), now)));
+        for (Multiaddr address : settings.seeds()) {
+            seeds.add(new Target(List.of(address), now));
+            if (!address.isName()) {
+                rule.addSeed(address);
+            }
+        }
         settings.direct().forEach(address -> direct.add(new Target(List.of(address), now)));
         for (Multiaddr address : settings.saved()) {
             if (rule.allowsSaved(address)) {
                 book.restore(address, now);
             } else {
+                book.setAside(address);
                 refuse(address);
             }
         }
@@ -201,14 +207,17 @@ final class Discovery {
                 target.proven = true;
                 target.failure = "";
                 Neighbor reached = neighbors.get(id);
-                if (reached != null && seeds.contains(target)) {
-                    rule.reachedSeed(address.isName() ? reached.address : address);
+                if (reached != null && address.isName() && seeds.contains(target)) {
+                    rule.addSeed(reached.address);
                 }
             }
 
             @Override
             public void failed(String cause) {
                 end();
+                if (context.closed.get()) {
+                    return;
+                }
                 dialsFailed++;
                 if (!given.isEmpty() && !cause.equals(target.failure)) {
                     LOG.warn("Cannot reach the {} {}, and will try again: {}", given, address, cause);

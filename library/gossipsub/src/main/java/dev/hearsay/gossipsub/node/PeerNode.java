@@ -21,7 +21,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +40,6 @@ final class PeerNode implements Peer {
     private final Router router;
     private final Context context;
     private final Neighbors neighbors;
-    private final AtomicBoolean closed = new AtomicBoolean();
     private List<Multiaddr> saved;
     private long heartbeats;
 
@@ -51,7 +49,7 @@ final class PeerNode implements Peer {
         router = new Router(settings.host().identity().peerId(), settings.router(), host.randomSeed(), new Outbox());
         context = new Context(host, router, settings.host());
         neighbors = new Neighbors(context, settings);
-        saved = neighbors.discovery.book.proven();
+        saved = neighbors.discovery.book.toSave();
     }
 
     void start() {
@@ -132,7 +130,7 @@ final class PeerNode implements Peer {
 
     @Override
     public void close() {
-        if (closed.compareAndSet(false, true)) {
+        if (context.closed.compareAndSet(false, true)) {
             neighbors.topics.stop();
             host.close();
             neighbors.clear();
@@ -150,7 +148,7 @@ final class PeerNode implements Peer {
     }
 
     private void heartbeat() {
-        if (closed.get()) {
+        if (context.closed.get()) {
             return;
         }
         host.schedule(settings.router().heartbeatNanos(), this::heartbeat);
@@ -167,7 +165,7 @@ final class PeerNode implements Peer {
 
     private boolean bookChanged() {
         List<Multiaddr> before = saved;
-        saved = neighbors.discovery.book.proven();
+        saved = neighbors.discovery.book.toSave();
         return !saved.equals(before);
     }
 

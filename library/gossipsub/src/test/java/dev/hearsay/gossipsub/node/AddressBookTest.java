@@ -22,7 +22,17 @@ class AddressBookTest {
             book.put(id(i), 1, List.of(NEW), 0);
         }
         assertEquals(AddressBook.MAX_PEERS, book.size());
-        assertEquals(List.of(OLD.withPeerId(id(0))), book.proven());
+        assertEquals(List.of(OLD.withPeerId(id(0))), book.toSave());
+    }
+
+    @Test
+    void savedAddressesBeyondTheBoundStayInTheFile() {
+        for (int i = 0; i < 300; i++) {
+            book.restore(OLD.withPeerId(id(i)), 0);
+        }
+        assertEquals(
+                List.of(AddressBook.MAX_PEERS, 300),
+                List.of(book.size(), book.toSave().size()));
     }
 
     @Test

@@ -104,6 +104,32 @@ class DiscoveryTest {
     }
 
     @Test
+    void aSeedThatHasDialedFirstStillAllowsAddresses() {
+        Identity key = Identity.fromSeed(new byte[32]);
+        Peer peer = network.peer()
+                .listen(ANY)
+                .seed("/ip4/10.9.9.9/tcp/1/p2p/" + key.peerId())
+                .start();
+        PeerTopic topic = peer.topic("t").join();
+        network.run(Duration.ofMinutes(5));
+        Peer seed = network.peer()
+                .identity(key)
+                .listen("/ip4/10.9.9.9/tcp/1")
+                .actAsSeed()
+                .seed(address(peer))
+                .start();
+        subscribe(network.peer()
+                .listen(ANY)
+                .seed(address(seed))
+                .allow()
+                .start()
+                .topic("t")
+                .join());
+
+        network.await(topic.publish("x"), MINUTE);
+    }
+
+    @Test
     void aDirectPeerIsRedialedAndOutlastsReports() {
         Identity key = Identity.fromSeed(new byte[32]);
         Peer peer =

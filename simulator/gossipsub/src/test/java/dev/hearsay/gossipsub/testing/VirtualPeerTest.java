@@ -61,7 +61,8 @@ class VirtualPeerTest extends PeerSuite {
             topic.subscribe(message -> trace.add(network.now() + " " + peer + " " + message));
             var unused = topic.publish("x");
         }
-        network.await(() -> trace.size() >= 12, Duration.ofSeconds(10));
+        // All start and publish in one instant, and still each hears all.
+        network.await(() -> trace.size() == 36, Duration.ofSeconds(10));
         return trace;
     }
 }
