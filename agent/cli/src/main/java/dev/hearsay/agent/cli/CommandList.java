@@ -131,6 +131,10 @@ final class CommandList {
         if (is("rtt", "Estimates the round trip between two members")) {
             return new RttCommand(out, err);
         }
+        group("To gossip among strangers:");
+        if (is("peer", "Subscribes and publishes in a GossipSub network of libp2p, or is its seed")) {
+            return new PeerCommand(out, err);
+        }
         group("Keys:");
         if (is("keygen", "Makes an encryption key")) {
             return new KeygenCommand(out, err);

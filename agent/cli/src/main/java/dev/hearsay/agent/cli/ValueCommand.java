@@ -74,16 +74,21 @@ abstract class ValueCommand extends SharedCommand {
         if (base64Flag) {
             throw new UsageException("-file and -base64 exclude each other: a file is taken as it is");
         }
-        try (InputStream in = fileFlag.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(Path.of(fileFlag))) {
-            byte[] bytes = in.readNBytes(maxValueBytes() + 1);
-            if (bytes.length > maxValueBytes()) {
-                throw UsageException.invalid("-file", fileFlag, "has more than " + maxValueBytes() + " bytes");
+        return readFile(fileFlag, maxValueBytes());
+    }
+
+    /** Reads what {@code -file} names. */
+    static byte[] readFile(String file, int maxBytes) throws UsageException {
+        try (InputStream in = file.equals(STANDARD_INPUT) ? System.in : Files.newInputStream(Path.of(file))) {
+            byte[] bytes = in.readNBytes(maxBytes + 1);
+            if (bytes.length > maxBytes) {
+                throw UsageException.invalid("-file", file, "has more than " + maxBytes + " bytes");
             }
             return bytes;
         } catch (NoSuchFileException e) {
-            throw UsageException.invalid("-file", fileFlag, "there is no such file");
+            throw UsageException.invalid("-file", file, "there is no such file");
         } catch (IOException | InvalidPathException e) {
-            throw UsageException.invalid("-file", fileFlag, "it cannot be read: " + e.getMessage());
+            throw UsageException.invalid("-file", file, "it cannot be read: " + e.getMessage());
         }
     }
 
