@@ -23,5 +23,10 @@
       <artifactId>hearsay-sim</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.hearsay</groupId>
+      <artifactId>hearsay-gossipsub-sim</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

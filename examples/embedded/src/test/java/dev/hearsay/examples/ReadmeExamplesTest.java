@@ -83,6 +83,7 @@ public class ReadmeExamplesTest {
                 "docs/services.md",
                 "docs/requests.md",
                 "docs/topics.md",
+                "docs/gossipsub.md",
                 "docs/partitions.md",
                 "docs/testing.md"
             })
@@ -132,6 +133,7 @@ public class ReadmeExamplesTest {
                 + "import dev.hearsay.api.service.*;\nimport dev.hearsay.sim.cluster.*;\n\n"
                 + "import dev.hearsay.api.message.*;\n"
                 + "import dev.hearsay.api.partition.*;\n"
+                + "import dev.hearsay.gossipsub.*;\nimport dev.hearsay.gossipsub.testing.*;\n"
                 + "public class Example {\n"
                 + "    public static void main(String[] args) throws Exception {\n" + statements + "    }\n}\n";
         Path classes = Files.createTempDirectory(folder, "classes");

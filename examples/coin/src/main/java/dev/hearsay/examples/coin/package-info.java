@@ -1,4 +1,7 @@
-/** Strangers spread transactions and blocks, and drop those who lie. */
+/**
+ * A toy coin among strangers. {@link dev.hearsay.examples.coin.CoinNode} has the validators, and
+ * {@link dev.hearsay.examples.coin.Story} runs twelve nodes and two liars.
+ */
 @NullMarked
 package dev.hearsay.examples.coin;
 
