@@ -1,0 +1,99 @@
+package dev.hearsay.agent.tasks;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.message.NoHandlerException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.message.UnsupportedMemberException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the boards of all other live members. Confined to the board's thread, on which its futures complete. */
+final class Peers {
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final long RETRY_MILLIS = 50;
+
+    /** Enough attempts to outlast the detection of a member that has died or hangs. */
+    private static final int ATTEMPTS = 20;
+
+    /** Makes the receiver fetch all that the sender has written. */
+    private static final RequestType<String, String> CATCH_UP = request("catch-up");
+
+    private final Cluster cluster;
+    private final ScheduledExecutorService loop;
+
+    /** A reply. Its text is empty if the member is gone or has no board, and null if the member is live but silent. */
+    record Answer(String member, @Nullable String text) {}
+
+    Peers(Cluster cluster, ScheduledExecutorService loop) {
+        this.cluster = cluster;
+        this.loop = loop;
+    }
+
+    static RequestType<String, String> request(String name) {
+        return RequestType.of(ItemMap.PREFIX + name, Codec.TEXT, Codec.TEXT).withTimeout(TIMEOUT);
+    }
+
+    /** Starts to serve the others' {@link #replicate}. */
+    Cluster.Subscription serve() {
+        return cluster.onRequestAsync(
+                CATCH_UP, request -> cluster.state().caughtUp(request.from()).thenApply(done -> ""));
+    }
+
+    /** Completes when the write is stored here, and the other live members have it or have had their time. */
+    CompletableFuture<Void> replicate(CompletableFuture<?> write) {
+        return write.thenComposeAsync(stored -> askAll(CATCH_UP, ""), loop).thenAccept(answers -> {});
+    }
+
+    /** Asks all at once. Never fails. */
+    CompletableFuture<List<Answer>> askAll(RequestType<String, String> type, String question) {
+        String self = cluster.self().name();
+        List<CompletableFuture<Answer>> answers = cluster.members().stream()
+                .filter(member -> member.status().live() && !member.name().equals(self))
+                .map(member -> ask(member.name(), type, question, ATTEMPTS))
+                .toList();
+        return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
+                .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    private CompletableFuture<Answer> ask(String member, RequestType<String, String> type, String question, int left) {
+        return cluster.request(member, type, question)
+                .thenApplyAsync(text -> new Answer(member, text), loop)
+                .exceptionallyComposeAsync(
+                        failure -> {
+                            if (hasNoBoard(failure) || !isPresent(member)) {
+                                return CompletableFuture.completedFuture(new Answer(member, ""));
+                            }
+                            return left == 1
+                                    ? CompletableFuture.completedFuture(new Answer(member, null))
+                                    : pause().thenCompose(over -> ask(member, type, question, left - 1));
+                        },
+                        loop);
+    }
+
+    private static boolean hasNoBoard(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
+    }
+
+    private boolean isPresent(String member) {
+        return cluster.member(member).filter(Peers::isPresent).isPresent();
+    }
+
+    /** Returns whether the member is live, and has not said goodbye. */
+    static boolean isPresent(ClusterMember member) {
+        return member.status().live() && member.status() != ClusterMember.Status.LEAVING;
+    }
+
+    private CompletableFuture<Boolean> pause() {
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+        var unused = loop.schedule(() -> over.complete(true), RETRY_MILLIS, TimeUnit.MILLISECONDS);
+        return over;
+    }
+}

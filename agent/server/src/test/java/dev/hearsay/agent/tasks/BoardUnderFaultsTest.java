@@ -1,0 +1,34 @@
+package dev.hearsay.agent.tasks;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Runs a {@link Crew} for many seeds. {@code -Dhearsay.seed=17} repeats one, and {@code -Dhearsay.seeds} scales their number. */
+class BoardUnderFaultsTest {
+    @Test
+    void killsLoseNoTaskAndDoubleNoneAndTheWorkOfTheDeadComesBack() {
+        List<Crew> crews = run(false, 6);
+        assertTrue(crews.size() == 1 || crews.stream().anyMatch(crew -> crew.inherited > 0), "no holder was killed");
+    }
+
+    @Test
+    void splitsAndPausesLoseNeitherATaskNorOneOfTwoResults() {
+        List<Crew> crews = run(true, 16);
+        assertTrue(crews.size() == 1 || crews.stream().anyMatch(crew -> crew.doubled > 0), "no split doubled a task");
+    }
+
+    private static List<Crew> run(boolean splits, int fewer) {
+        Long only = Long.getLong("hearsay.seed");
+        int count = Math.max(4, Integer.getInteger("hearsay.seeds", 80) / fewer);
+        return (only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only))
+                .mapToObj(seed -> {
+                    Crew crew = new Crew(seed, splits);
+                    crew.run();
+                    return crew;
+                })
+                .toList();
+    }
+}
