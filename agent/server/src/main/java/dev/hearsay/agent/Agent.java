@@ -97,6 +97,9 @@ public final class Agent {
         JoinGate gate = JoinGate.start(cluster, joining.expectsOthers(remembered), settings.time(Setting.JOIN_WAIT));
         started.push(gate);
         cluster.startServices();
+        if (settings.has(Setting.A2A_CARD)) {
+            A2aCards.publish(cluster, settings.file(Setting.A2A_CARD));
+        }
         listen(cluster);
         EventHandlers handlers = startHandlers(cluster);
         Reloading reloading = new Reloading(source, cluster, handlers, current);

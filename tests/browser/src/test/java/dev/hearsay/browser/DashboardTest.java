@@ -41,7 +41,8 @@ class DashboardTest {
     void start() throws IOException {
         browser = Chromium.start();
         first = agent("orders-1", 1, "-tag", "zone=a", "-event-handler=query:load=echo 7");
-        second = agent("orders-2", 2, "-tag", "zone=b", "-join=" + NET + 1, "-event-handler=query:load=echo 9");
+        second = agent(
+                "orders-2", 2, "-tag", "zone=b", "-mcp=on", "-join=" + NET + 1, "-event-handler=query:load=echo 9");
     }
 
     @AfterAll
@@ -309,6 +310,40 @@ class DashboardTest {
         assertTrue(
                 browser.errors("").stream().anyMatch(e -> e.contains("Content Security Policy")),
                 "by the page's policy");
+    }
+
+    @Test
+    void theTaskBoardShowsWhoDoesWhatAndTakesANewTask() throws Exception {
+        live(1, "#/tasks");
+        browser.says("#assistants", "None is here");
+        String first = add("Design the schema", "");
+        String second = add("Write the migrations, and try them on a copy of the production data", first);
+        add(HOSTILE, "");
+        add("Release", second);
+        browser.type("#task-title", "Wrong").type("#task-after", "nope").click("#task-form button");
+        browser.says("#task-result", "no task 'nope'");
+
+        tool("release", "{\"task\":\"" + first + "\",\"result\":\"See db/schema.sql\"}");
+        tool("claim", "{\"task\":\"" + second + "\",\"paths\":[\"db/migrations\"]}");
+        tool("status", "{\"doing\":\"splitting the orders table\"}");
+        browser.says("#assistants", "splitting the orders table").says("#assistants", "db/migrations");
+        browser.says("#tasks-working", "held by orders-2").says("#tasks-ready", HOSTILE);
+        browser.says("#tasks-blocked", "after " + second).click("#tasks-done button");
+        browser.says("#tasks-done", "See db/schema.sql");
+        browser.accessible("tasks").fits().picture("dashboard-tasks");
+        browser.dark(true).size(360, 740).accessible("tasks, on a phone, dark").fits();
+        browser.picture("dashboard-tasks-phone-dark").dark(false);
+    }
+
+    private String add(String title, String after) {
+        browser.run("document.querySelector('#task-result').textContent = ''");
+        browser.type("#task-title", title).type("#task-after", after).click("#task-form button");
+        return browser.says("#task-result", "Added").text("#task-result").replaceAll("Added |\\.", "");
+    }
+
+    private void tool(String name, String arguments) throws IOException, InterruptedException {
+        String params = "{\"name\":\"" + name + "\",\"arguments\":" + arguments + "}";
+        send(2, "POST", "/mcp", "{\"jsonrpc\":\"2.0\",\"id\":1,\"method\":\"tools/call\",\"params\":" + params + "}");
     }
 
     @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExampleConfigTest {
     /** What an example cannot have on every machine: an interface, a file that exists, or another setting beside it. */
     private static final Set<Setting> OF_THE_MACHINE =
-            Set.of(Setting.IFACE, Setting.MDNS_IFACE, Setting.KEYRING_FILE, Setting.HTTP_TOKEN_FILE);
+            Set.of(Setting.IFACE, Setting.MDNS_IFACE, Setting.KEYRING_FILE, Setting.HTTP_TOKEN_FILE, Setting.A2A_CARD);
 
     @TempDir
     private Path dir;

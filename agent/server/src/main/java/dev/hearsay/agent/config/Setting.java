@@ -196,6 +196,11 @@ public enum Setting {
     DNS_DOMAIN(text("domain", "consul")
             .as(Setting::domain)
             .flag("-domain", "NAME", "The DNS domain, as in web.service.consul.")),
+    MCP(choice("mcp", "off", "off|read-only|on")
+            .flag("-mcp", "Whether POST /mcp offers the task board to AI assistants, who then act as this member.")),
+    A2A_CARD(file("a2a_card")
+            .flag("-a2a-card", "FILE", "Publishes this A2A agent card in the catalog that every agent serves.")
+            .example("/etc/hearsay/agent-card.json")),
     LOG_LEVEL(text("log_level", "info")
             .as(text -> LogLevel.parse(text.equalsIgnoreCase("error") ? "err" : text))
             .reloaded()

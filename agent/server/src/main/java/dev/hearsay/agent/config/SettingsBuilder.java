@@ -1,5 +1,6 @@
 package dev.hearsay.agent.config;
 
+import dev.hearsay.agent.A2aCards;
 import dev.hearsay.agent.service.ConfiguredServices;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
@@ -115,6 +116,7 @@ final class SettingsBuilder {
         }
         mistakes.check(this::mdns, Setting.DISCOVER, Setting.MDNS_IFACE);
         mistakes.check(this::services, Setting.STATE, Setting.ENABLE_SCRIPT_CHECKS, Setting.ENABLE_LOCAL_SCRIPT_CHECKS);
+        mistakes.check(this::a2aCard, Setting.A2A_CARD);
         dataDir();
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
@@ -160,6 +162,12 @@ final class SettingsBuilder {
                 throw new ConfigException(definitions.get(0).origin() + " needs shared state, which "
                         + origin(Setting.STATE) + " turns off");
             }
+        }
+    }
+
+    private void a2aCard() throws ConfigException {
+        if (settings.has(Setting.A2A_CARD)) {
+            read(Setting.A2A_CARD, A2aCards::read);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.http.routes;
 
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
@@ -34,4 +35,9 @@ public interface RunningAgent {
 
     /** Returns the token that clients must present now; empty for none. */
     String token();
+
+    /** Opens the node's task board. A node can have only one, so a process that has opened it returns that. */
+    default Board openBoard(Cluster cluster) {
+        return Board.open(cluster);
+    }
 }

@@ -17,6 +17,7 @@ import { partitionsView } from "./views/partitions.js";
 import { queryView } from "./views/query.js";
 import { servicesView } from "./views/services.js";
 import { stateView } from "./views/state.js";
+import { tasksView } from "./views/tasks.js";
 import { tokenForm } from "./views/token.js";
 
 const api = new Api();
@@ -47,6 +48,7 @@ const views = {
   member: memberView(app),
   services: servicesView(app),
   partitions: partitionsView(app),
+  tasks: tasksView(app),
   events: eventsView(app),
   query: queryView(app),
   state: stateView(app),
