@@ -41,7 +41,7 @@ find_java() {
 # it all works, slower. The first run lists the classes, the second archives them: older Javas cannot do it in one for all.
 make_archive() {
     new=$archives/.new.$$
-    if "$java" -Xshare:off -XX:DumpLoadedClassList="$new.classes" -XX:+UseSerialGC -jar "$jar" warm-up &&
+    if "$java" -Xshare:off -XX:DumpLoadedClassList="$new.classes" -XX:+UseSerialGC -jar "$jar" "warm-up$kind" &&
         "$java" -Xshare:dump -XX:+UseG1GC -XX:SharedClassListFile="$new.classes" -XX:SharedArchiveFile="$new" -jar "$jar"; then
         # Those of earlier builds of this Java.
         rm -f "${archive%@*}@"*
@@ -61,11 +61,21 @@ has_huge_pages() {
 # Runs the program with the options that suit the command.
 launch() {
     find_java
-    archive=$archives/java$version@$release.jsa
+    # A project's members have an archive of their own: every agent would hold their classes in memory.
+    case ${1:-} in mcp | tasks) kind=-mcp ;; *) kind= ;; esac
+    archive=$archives/java$version$kind@$release.jsa
     # An agent starts at once, in any case.
     if [ ! "$archive" -nt "$jar" ] && [ "${1:-}" != agent ] && mkdir -p "$archives" 2>/dev/null && [ -w "$archives" ]; then
-        [ -t 2 ] && printf 'hearsay: preparing faster starts, once\n' >&2
-        make_archive
+        if [ "${1:-}" = mcp ]; then
+            # An assistant gives its server only seconds to start. Of several that start at once, one makes the archive.
+            (
+                if command -v flock; then flock -n 9 || exit; fi
+                make_archive &
+            ) >/dev/null 2>&1 </dev/null 9<"$jar"
+        else
+            [ -t 2 ] && printf 'hearsay: preparing faster starts, once\n' >&2
+            make_archive
+        fi
     fi
 
     command=${1:-}
@@ -78,7 +88,7 @@ launch() {
     # shellcheck disable=SC2086 # HEARSAY_OPTS holds several options
     set -- ${HEARSAY_OPTS:-} "$@"
     case $command in
-        agent)
+        agent | mcp | tasks)
             # The heap starts small and grows with the cluster.
             collector=Serial
             set -- -XX:InitialRAMPercentage=0 -XX:NewSize=1m -XX:MarkSweepDeadRatio=0 -XX:StringTableSize=4096 "$@"
@@ -94,6 +104,9 @@ launch() {
                 -XX:ServiceThreadCleanupInterval=60000 "$@"
             # glibc keeps the memory that the compilers have freed until it is asked. Elsewhere Java warns of this option.
             [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
+            # These two must start quickly, and their standard output is not for the JVM's own messages.
+            [ "$command" = agent ] || set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 \
+                -Xlog:disable -Xlog:all=error:stderr -XX:+DisplayVMOutputToStderr "$@"
             ;;
         demo)
             # It passes its options on to its agents.
@@ -142,7 +155,7 @@ launch() {
     export LC_ALL=C.UTF-8
     # A shell starts background jobs with SIGINT ignored, and Java then never hears it: "agent & ... kill -INT" would not leave.
     case $command in
-        agent | lab) env --default-signal=INT true 2>/dev/null && set -- env --default-signal=INT "$@" ;;
+        agent | lab | tasks) env --default-signal=INT true 2>/dev/null && set -- env --default-signal=INT "$@" ;;
     esac
     exec "$@"
 }

@@ -92,6 +92,17 @@ class LauncherTest {
     }
 
     @Test
+    void aProjectsMembersHaveAnArchiveOfTheirOwnAndKeepTheJvmOffTheirOutput() throws Exception {
+        run("version");
+        run("tasks");
+        List<String> mcp = run("mcp");
+        assertEquals(1, calls("warm-up-mcp"));
+        assertEquals(List.of("17.0.1+1", "17.0.1+1"), archives());
+        assertTrue(mcp.stream().anyMatch(word -> word.endsWith("java17-mcp@17.0.1+1.jsa")), mcp::toString);
+        assertTrue(mcp.contains("-XX:+DisplayVMOutputToStderr"), mcp::toString);
+    }
+
+    @Test
     void anOldJavaIsRefusedWithWhatToDo() throws Exception {
         Files.writeString(java.resolve("release"), "JAVA_VERSION=\"1.8.0_392\"\n");
         assertEquals(

@@ -125,9 +125,9 @@ public final class Cli {
     }
 
     private int execute(Callable<Integer> command, String[] args) {
-        if (command instanceof ClientCommand client && PlainArguments.fill(client, client.takesPayload(), args)) {
+        if (command instanceof PlainCommand plain && PlainArguments.fill(plain, plain.takesPayload(), args)) {
             try {
-                return client.call();
+                return plain.call();
             } catch (UsageException e) {
                 return refuse(parser(command), e);
             } catch (RuntimeException e) {

@@ -2,7 +2,6 @@ package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.CommandName;
 import dev.hearsay.agent.PlainText;
-import dev.hearsay.agent.lean.PlainArguments;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.node.text.HostPort;
@@ -14,10 +13,9 @@ import java.net.SocketTimeoutException;
 import picocli.CommandLine.Option;
 
 /**
- * A command that talks to a running agent. This class finds the agent, and explains when it cannot be reached. Fields
- * of flags are named as {@link PlainArguments} says.
+ * A command that talks to a running agent. This class finds the agent, and explains when it cannot be reached.
  */
-abstract class ClientCommand extends CliCommand {
+abstract class ClientCommand extends PlainCommand {
     static final int DEFAULT_PORT = 7373;
 
     @Option(
@@ -36,11 +34,6 @@ abstract class ClientCommand extends CliCommand {
 
     ClientCommand(PrintStream out, PrintStream err) {
         super(out, err);
-    }
-
-    /** Returns whether everything after the first word is a payload, even if it looks like a flag, as in Serf. */
-    boolean takesPayload() {
-        return false;
     }
 
     /** Checks what can be checked without an agent. */

@@ -118,6 +118,13 @@ final class CommandList {
         if (is("register", "Reads and changes a register")) {
             return new RegisterCommand(out, err);
         }
+        group("To share work among AI assistants:");
+        if (is("mcp", "Runs the member that an assistant starts, and offers it tasks, claims, messages and notes")) {
+            return new McpCommand(out, err);
+        }
+        if (is("tasks", "Lists, adds and watches the tasks of the project in this folder")) {
+            return new TasksCommand(out, err);
+        }
         group("To see how it is:");
         if (is("monitor", "Shows the log and the events of the agent as they occur")) {
             return new MonitorCommand(out, err);
@@ -149,7 +156,10 @@ final class CommandList {
         if (is("version", "Prints the version")) {
             return new VersionCommand(out, err);
         }
-        // Only the start script calls this one.
+        // Only the start script calls these two.
+        if (wanted.equals("warm-up-mcp")) {
+            return new McpWarmUpCommand();
+        }
         return wanted.equals("warm-up") ? new WarmUpCommand(out) : null;
     }
 

@@ -39,7 +39,7 @@ class PlainArgumentsTest {
             "-base-64");
 
     static Stream<String> clients() {
-        return CLI.commands().keySet().stream().filter(name -> CLI.commands().get(name) instanceof ClientCommand);
+        return CLI.commands().keySet().stream().filter(name -> CLI.commands().get(name) instanceof PlainCommand);
     }
 
     @ParameterizedTest
@@ -74,8 +74,8 @@ class PlainArgumentsTest {
         int filled = 0;
         for (int i = 0; i < 200; i++) {
             String[] args = arguments(spec, random);
-            ClientCommand actual = command(name);
-            ClientCommand expected = command(name);
+            PlainCommand actual = command(name);
+            PlainCommand expected = command(name);
             if (PlainArguments.fill(actual, actual.takesPayload(), args)) {
                 filled++;
                 CommandLine line = Cli.parser(expected);
@@ -109,7 +109,7 @@ class PlainArgumentsTest {
         return (Field) arg.userObject();
     }
 
-    private static ClientCommand command(String name) {
-        return (ClientCommand) CLI.commands().get(name);
+    private static PlainCommand command(String name) {
+        return (PlainCommand) CLI.commands().get(name);
     }
 }

@@ -36,7 +36,7 @@ final class DeletionReserve implements EntryStore {
     /** @param path the file of the store */
     DeletionReserve(EntryStore store, Path path) {
         this.store = store;
-        this.file = path.resolveSibling(path.getFileName() + ".reserve");
+        this.file = beside(path);
         try {
             take();
         } catch (IOException e) {
@@ -61,6 +61,11 @@ final class DeletionReserve implements EntryStore {
             Files.deleteIfExists(file);
             throw e;
         }
+    }
+
+    /** Returns the file that reserves space for a store. */
+    static Path beside(Path store) {
+        return store.resolveSibling(store.getFileName() + ".reserve");
     }
 
     @Override

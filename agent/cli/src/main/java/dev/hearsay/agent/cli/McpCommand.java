@@ -1,0 +1,78 @@
+package dev.hearsay.agent.cli;
+
+import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.Signals;
+import dev.hearsay.agent.Terminal;
+import dev.hearsay.agent.config.ConfigException;
+import dev.hearsay.agent.mcp.McpServer;
+import dev.hearsay.agent.mcp.StdioTransport;
+import dev.hearsay.agent.mcp.Tools;
+import dev.hearsay.agent.project.Project;
+import dev.hearsay.agent.project.ProjectMember;
+import dev.hearsay.agent.tasks.Board;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hearsay mcp}. */
+@Command(
+        name = "mcp",
+        sortOptions = false,
+        customSynopsis = "hearsay mcp [options]",
+        description = {
+            "",
+            "Runs a member for one AI assistant, which starts it and speaks the Model Context Protocol on standard input and "
+                    + "output. The members of a project find each other, and share tasks, claims of files, messages and notes. "
+                    + "When an assistant ends, its claims are free. Tasks and notes outlast all members.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  claude mcp add hearsay -- hearsay mcp",
+            "  codex mcp add hearsay -- hearsay mcp",
+            "  hearsay mcp -bind=0.0.0.0 -join=desk -keyring-file=keys.json",
+            "",
+            "'hearsay tasks' shows the same board to people."
+        })
+final class McpCommand extends ProjectCommand {
+    @Option(names = "-read-only", description = "Offers only the tools status and note_read.")
+    private boolean readOnlyFlag;
+
+    McpCommand(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    int run(Project project) throws IOException, ConfigException, InterruptedException {
+        // A library that prints must not corrupt the protocol.
+        System.setOut(err);
+        if (Terminal.out()) {
+            err.println(
+                    "This command waits for an assistant's MCP messages. Ctrl-D ends it; -help shows how to set it up.");
+        }
+        CompletableFuture<Board> board = new CompletableFuture<>();
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        // The client's handshake is answered while the member starts.
+        DaemonThreads.named("mcp-in")
+                .newThread(() -> serve(new Tools(board, project::relative, readOnlyFlag), ended))
+                .start();
+        try (ProjectMember member = start(project, project.label())) {
+            board.complete(member.board());
+            Signals.listen(name -> ended.complete(null));
+            CompletableFuture.anyOf(ended, member.cluster().closed()).join();
+            return 0;
+        }
+    }
+
+    private void serve(Tools tools, CompletableFuture<Void> ended) {
+        try {
+            new StdioTransport(new McpServer(tools), out).serve(System.in);
+            ended.complete(null);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            ended.completeExceptionally(e);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package dev.hearsay.agent.project;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.agent.config.ConfigException;
+import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.tasks.Board;
+import dev.hearsay.agent.tasks.Overview;
+import dev.hearsay.net.Await;
+import dev.hearsay.net.Ports;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Members on real sockets, with their folder. */
+@Tag("slow")
+class ProjectMemberTest {
+    private static final Project SHOP = new Project(Path.of("/srv/shop"), Path.of("/srv/shop"));
+    private static final String KEY = "MDEyMzQ1Njc4OWFiY2RlZg==";
+
+    @TempDir
+    Path data;
+
+    private final List<ProjectMember> running = Collections.synchronizedList(new ArrayList<>());
+
+    @AfterEach
+    void stop() {
+        running.parallelStream().forEach(ProjectMember::close);
+    }
+
+    @Test
+    void tenThatStartAtOnceFormOneCluster() throws Exception {
+        ExecutorService threads = Executors.newCachedThreadPool();
+        for (Future<ProjectMember> started :
+                threads.invokeAll(Collections.<Callable<ProjectMember>>nCopies(10, () -> start(Map.of())))) {
+            started.get();
+        }
+        threads.shutdown();
+        awaitMembers(10);
+    }
+
+    @Test
+    void theNextProcessHasWhatOnlyTheLastOneKnew() throws Exception {
+        ProjectMember first = start(Map.of());
+        ProjectMember second = start(Map.of());
+        String early = first.board().add("early", List.of()).join();
+        first.board().writeNote("plan", "old").join();
+        first.board().writeNote("gone", "soon").join();
+        end(first);
+        second.board().finish(early, "done", List.of()).join();
+        second.board().add("late", List.of(early)).join();
+        second.board().writeNote("plan", "new").join();
+        second.board().writeNote("gone", "").join();
+        end(second);
+
+        Board board = start(Map.of()).board();
+        assertEquals(List.of("early done", "late ready"), tasks(board));
+        assertEquals(List.of("plan"), List.copyOf(board.notes().join().keySet()));
+        assertEquals("new", board.note("plan").join().text());
+    }
+
+    /** Two processes wrote the fixture. One left, and the other went on until it was killed. It is never written anew. */
+    @Test
+    void aFolderOfVersionOneOpens() throws Exception {
+        Path folder = Files.createDirectories(ProjectMember.folder(data, SHOP));
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources/project-v1"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(file.getFileName()));
+            }
+        }
+        byte[] key = Files.readAllBytes(folder.resolve("keyring.json"));
+        Board board = start(Map.of()).board();
+        assertEquals(
+                List.of("Design the schema done", "Write the migration ready", "Déployer 🚀\nto all blocked"),
+                tasks(board));
+        Overview all = board.overview().join();
+        assertEquals("see schema.sql", all.results(all.tasks().get(0)).get(0).text());
+        assertEquals(2, all.results(all.tasks().get(0)).get(0).agreed());
+        assertEquals("the second", board.note("plan").join().text());
+        assertArrayEquals(key, Files.readAllBytes(folder.resolve("keyring.json")));
+    }
+
+    @Test
+    void aFolderOfALaterVersionIsRefusedAndLeftAlone() throws Exception {
+        Path folder = Files.createDirectories(ProjectMember.folder(data, SHOP));
+        Files.writeString(folder.resolve("project.json"), "{\"v\":2}");
+        Files.writeString(folder.resolve("2.state"), "unknown");
+        assertTrue(assertThrows(IOException.class, () -> start(Map.of()))
+                .getMessage()
+                .contains("later release"));
+        assertEquals("unknown", Files.readString(folder.resolve("2.state")));
+    }
+
+    @Test
+    void onlyTheUserReadsTheKeyAndAnotherProjectCannotJoin() throws Exception {
+        ProjectMember shop = start(Map.of());
+        Path folder = ProjectMember.folder(data, SHOP);
+        assertEquals("rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)));
+        assertTrue(shop.cluster().self().address().getAddress().isLoopbackAddress());
+        ProjectMember blog =
+                ProjectMember.start(data, new Project(Path.of("/srv/blog"), Path.of("/srv/blog")), "b", Map.of());
+        running.add(blog);
+        String address = "127.0.0.1:" + shop.cluster().self().address().getPort();
+        assertEquals(0, blog.cluster().join(address).join().contacted());
+    }
+
+    @Test
+    void processesWithTheSameFlagsOrNoneMeetThoseOfAnotherMachine() throws Exception {
+        String desk = "127.0.0.1:" + Ports.free();
+        Map<Setting, List<String>> flags = Map.of(Setting.BIND, List.of(desk), Setting.ENCRYPT, List.of(KEY));
+        start(flags).board().add("from the desk", List.of()).join();
+        start(flags);
+        start(Map.of());
+        ProjectMember laptop = ProjectMember.start(
+                data.resolve("laptop"),
+                SHOP,
+                "laptop",
+                Map.of(
+                        Setting.BIND,
+                        List.of("127.0.0.1:0"),
+                        Setting.JOIN,
+                        List.of(desk),
+                        Setting.ENCRYPT,
+                        List.of(KEY)));
+        running.add(laptop);
+        awaitMembers(4);
+        Await.until(
+                "the task arrives",
+                Duration.ofSeconds(60),
+                () -> tasks(laptop.board()).size() == 1);
+    }
+
+    @Test
+    void flagsThatWouldSplitTheProjectAreRefused() throws Exception {
+        start(Map.of(Setting.NODE, List.of("reviewer")));
+        assertTrue(assertThrows(ConfigException.class, () -> start(Map.of(Setting.ENCRYPT, List.of(KEY))))
+                .getMessage()
+                .contains("another key"));
+        assertTrue(assertThrows(ConfigException.class, () -> start(Map.of(Setting.NODE, List.of("reviewer"))))
+                .getMessage()
+                .contains("its own -node"));
+        start(Map.of());
+        awaitMembers(2);
+    }
+
+    private ProjectMember start(Map<Setting, List<String>> flags) throws Exception {
+        ProjectMember member = ProjectMember.start(data, SHOP, "shop", flags);
+        running.add(member);
+        return member;
+    }
+
+    private void end(ProjectMember member) {
+        running.remove(member);
+        member.close();
+    }
+
+    private void awaitMembers(int count) {
+        Await.until(
+                "all see all",
+                Duration.ofSeconds(60),
+                () -> running.stream()
+                        .allMatch(member -> member.cluster().members().size() == count));
+    }
+
+    private static List<String> tasks(Board board) {
+        return board.overview().join().tasks().stream()
+                .map(task -> task.item().text() + " " + task.stage().text())
+                .toList();
+    }
+}
