@@ -16,6 +16,9 @@
   <properties>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
+    <mcp-sdk.version>2.2.0</mcp-sdk.version>
+    <!-- The SDK needs the second major version. -->
+    <json-schema-validator.version>2.0.8</json-schema-validator.version>
   </properties>
 
   <dependencies>
@@ -48,8 +51,9 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson2</artifactId>
+      <version>${mcp-sdk.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
