@@ -1,0 +1,61 @@
+package dev.hearsay.examples.agents;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Starts an MCP server and calls its tools, one at a time, as an assistant's program does. */
+final class McpClient implements AutoCloseable {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /** From revision 2026-07-28 on there is no handshake: each request carries this. */
+    private static final Map<String, Object> META = Map.of(
+            "io.modelcontextprotocol/protocolVersion", "2026-07-28",
+            "io.modelcontextprotocol/clientInfo", Map.of("name", "example", "version", "1"),
+            "io.modelcontextprotocol/clientCapabilities", Map.of());
+
+    private final Process server;
+    private final BufferedReader answers;
+    private int lastId;
+
+    McpClient(List<String> command) throws IOException {
+        this.server = new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        this.answers = server.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** Returns a tool's result, or nothing if the tool refuses. */
+    Optional<JsonNode> call(String tool, Map<String, ?> arguments) throws IOException {
+        Map<String, ?> params = Map.of("name", tool, "arguments", arguments, "_meta", META);
+        Map<String, ?> request = Map.of("jsonrpc", "2.0", "id", ++lastId, "method", "tools/call", "params", params);
+        server.getOutputStream().write(JSON.writeValueAsBytes(request));
+        server.getOutputStream().write('\n');
+        server.getOutputStream().flush();
+        String line = answers.readLine();
+        JsonNode result = line == null ? null : JSON.readTree(line).get("result");
+        if (result == null) {
+            throw new IOException(line == null ? "the server has ended" : line);
+        }
+        return result.get("isError").asBoolean()
+                ? Optional.empty()
+                : Optional.of(JSON.readTree(result.at("/content/0/text").asText()));
+    }
+
+    /** Ends the server as {@code kill -9} does. */
+    void kill() {
+        server.destroyForcibly();
+    }
+
+    /** Ends the server's input, at which it leaves. */
+    @Override
+    public void close() throws IOException {
+        server.getOutputStream().close();
+        server.onExit().join();
+    }
+}
