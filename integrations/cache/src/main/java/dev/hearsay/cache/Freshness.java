@@ -124,11 +124,17 @@ final class Freshness {
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
         boolean overdue = !status.live() && now - peer.confirmedNanos() >= patience;
-        if (restarted || overdue || status == ClusterMember.Status.LEFT) {
+        if (status == ClusterMember.Status.LEFT) {
+            peer.onLeft(caches);
+        } else if (restarted) {
+            peer.onRestart(caches);
+        } else if (overdue) {
             peer.giveUp(caches);
-            if (fact == null) {
-                peers.remove(member);
-            }
+        } else if (status.live()) {
+            peer.onLive(now);
+        }
+        if (fact == null && (restarted || overdue || status == ClusterMember.Status.LEFT)) {
+            peers.remove(member);
         }
     }
 

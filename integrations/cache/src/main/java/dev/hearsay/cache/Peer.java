@@ -13,6 +13,8 @@ final class Peer {
     private boolean awaited;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
     private boolean open;
+    /** Whether the process that sent the last heartbeat has left. */
+    private boolean left;
     /** Since when all heartbeats have arrived late. */
     private @Nullable Long lateSince;
 
@@ -45,6 +47,31 @@ final class Peer {
         }
     }
 
+    /** Notes that the peer's process has left, and sends nothing more. */
+    void onLeft(LocalCaches caches) {
+        left = true;
+        giveUp(caches);
+    }
+
+    /** Notes that a new process has removed the heartbeat. If the old one had said everything, nothing is missing. */
+    void onRestart(LocalCaches caches) {
+        if (open || last == null) {
+            giveUp(caches);
+        }
+    }
+
+    /**
+     * Waits again for a peer that has come back. A new process replaces or removes the old heartbeat. Until that shows
+     * here, it may be invalidating unheard: an old heartbeat from a clock that was ahead outranks its own.
+     */
+    void onLive(long now) {
+        if (!awaited && (left || (last != null && !last.retired()))) {
+            awaited = true;
+            confirmedNanos = now;
+        }
+        left = false;
+    }
+
     /** Applies what is new in a heartbeat, and returns whether it differs from the last one. */
     boolean receive(Heartbeat next, long now, LocalCaches caches) {
         Heartbeat previous = last;
@@ -73,6 +100,7 @@ final class Peer {
         // A first heartbeat may be what a dead member has left behind.
         awaited = !next.retired() && (awaited || previous != null);
         open = !next.retired();
+        left = false;
         last = next;
         return true;
     }

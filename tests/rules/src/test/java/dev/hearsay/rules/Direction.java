@@ -26,7 +26,7 @@ final class Direction {
             entry("library/api", Set.of("library/wire")),
             entry("library/node", Set.of("library/api")),
             entry("library/net", Set.of("library/node")),
-            entry("library/gossipsub", Set.of("library/api")),
+            entry("library/gossipsub", Set.of("library/node")),
             entry("library/learning", Set.of("library/api")),
             entry("integrations/cache", Set.of("library/node")),
             entry("integrations/spring-boot-starter", Set.of("library/net")),
