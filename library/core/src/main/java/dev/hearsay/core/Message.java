@@ -147,8 +147,12 @@ public sealed interface Message {
         }
     }
 
-    /** A leave intent that names the incarnation it is about. Serf and earlier releases read it as the plain intent. */
-    record BoundLeaveIntent(LeaveIntent intent, long incarnation) implements Upper {
+    /**
+     * A leave intent that names the incarnation it is about. Serf and earlier releases read it as the plain intent.
+     *
+     * @param forced whether an operator has sent it for a failed member, whose last refutations it may have missed
+     */
+    record BoundLeaveIntent(LeaveIntent intent, long incarnation, boolean forced) implements Upper {
         @Override
         public void deliver(Address from, Receiver to, long now, Outbox out) {
             to.onBoundLeaveIntent(from, this, now, out);

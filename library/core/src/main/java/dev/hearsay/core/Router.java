@@ -65,12 +65,12 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onLeaveIntent(Address from, Message.LeaveIntent intent, long now, Outbox out) {
-        node.intents.onLeave(intent, Intents.UNBOUND, node.membership, now, out);
+        node.intents.onLeave(new Message.BoundLeaveIntent(intent, Intents.UNBOUND, false), node.membership, now, out);
     }
 
     @Override
     public void onBoundLeaveIntent(Address from, Message.BoundLeaveIntent bound, long now, Outbox out) {
-        node.intents.onLeave(bound.intent(), bound.incarnation(), node.membership, now, out);
+        node.intents.onLeave(bound, node.membership, now, out);
     }
 
     @Override

@@ -178,7 +178,7 @@ final class Script {
             case "leave-intent" -> message = new Message.LeaveIntent(number(w, 2), w.get(1), w.size() > 3);
             case "leave-intent-of" ->
                 message = new Message.BoundLeaveIntent(
-                        new Message.LeaveIntent(number(w, 3), w.get(1), false), number(w, 2));
+                        new Message.LeaveIntent(number(w, 3), w.get(1), false), number(w, 2), w.size() > 4);
             case "join-intent" -> message = new Message.JoinIntent(number(w, 2), w.get(1));
             case "ping" ->
                 message = new Message.Ping(

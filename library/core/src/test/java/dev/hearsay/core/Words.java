@@ -36,7 +36,7 @@ final class Words {
             return compound.parts().stream().map(Words::of).collect(Collectors.joining(" + "));
         }
         if (message instanceof Message.BoundLeaveIntent bound) {
-            return of(bound.intent()) + " @" + bound.incarnation();
+            return of(bound.intent()) + " @" + bound.incarnation() + (bound.forced() ? " forced" : "");
         }
         if (message instanceof Message.LeaveIntent leave) {
             return "leave " + leave.node() + " L" + leave.time() + (leave.prune() ? " prune" : "");

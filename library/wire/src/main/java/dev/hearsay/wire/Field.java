@@ -23,6 +23,7 @@ enum Field {
     EXPRESSION("Expr"),
     FILTERS("Filters"),
     FLAGS("Flags"),
+    FORCED("Forced"),
     FROM("From"),
     HEIGHT("Height"),
     ID("ID"),

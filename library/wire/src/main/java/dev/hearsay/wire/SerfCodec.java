@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class SerfCodec {
     private static final long INTENT_FIELDS = Field.TIME.bit() | Field.NODE.bit() | Field.PRUNE.bit();
-    private static final long LEAVE_FIELDS = INTENT_FIELDS | Field.INCARNATION.bit();
+    private static final long LEAVE_FIELDS = INTENT_FIELDS | Field.INCARNATION.bit() | Field.FORCED.bit();
     private static final long EVENT_FIELDS =
             Field.COALESCE.bit() | Field.TIME.bit() | Field.NAME.bit() | Field.PAYLOAD.bit();
     private static final long QUERY_FIELDS = Field.ADDR.bit()
@@ -59,7 +59,11 @@ final class SerfCodec {
             leave(leave, out);
         } else if (message instanceof Message.BoundLeaveIntent bound) {
             out.octet(Kind.SERF_LEAVE);
-            out.map(4);
+            out.map(bound.forced() ? 5 : 4);
+            if (bound.forced()) {
+                out.key(Field.FORCED);
+                out.bool(true);
+            }
             out.key(Field.INCARNATION);
             out.number(bound.incarnation());
             leave(bound.intent(), out);
@@ -109,7 +113,9 @@ final class SerfCodec {
                 Message.LeaveIntent intent =
                         new Message.LeaveIntent(time(), fields.someone(Field.NODE), fields.flag(Field.PRUNE));
                 long incarnation = fields.u32(Field.INCARNATION);
-                yield incarnation == 0 ? intent : new Message.BoundLeaveIntent(intent, incarnation);
+                yield incarnation == 0
+                        ? intent
+                        : new Message.BoundLeaveIntent(intent, incarnation, fields.flag(Field.FORCED));
             }
             case Kind.SERF_JOIN -> {
                 fields.read(INTENT_FIELDS);

@@ -65,7 +65,10 @@ final class SerfSizes {
                     + Field.PRUNE.size()
                     + BOOL;
         } else if (message instanceof Message.BoundLeaveIntent bound) {
-            return of(bound.intent()) + Field.INCARNATION.size() + MemberlistSizes.number(bound.incarnation());
+            return of(bound.intent())
+                    + Field.INCARNATION.size()
+                    + MemberlistSizes.number(bound.incarnation())
+                    + (bound.forced() ? Field.FORCED.size() + BOOL : 0);
         } else if (message instanceof Message.JoinIntent join) {
             return INTENT + MemberlistSizes.number(join.time()) + MemberlistSizes.text(join.node());
         } else if (message instanceof Message.UserEvent event) {

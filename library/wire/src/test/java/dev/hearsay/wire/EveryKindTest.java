@@ -33,7 +33,7 @@ class EveryKindTest {
             new Message.Dead("a", 1, "a"),
             new Message.Compound(List.of(PING)),
             new Message.LeaveIntent(1, "a", true),
-            new Message.BoundLeaveIntent(new Message.LeaveIntent(1, "a", false), 7),
+            new Message.BoundLeaveIntent(new Message.LeaveIntent(1, "a", false), 7, true),
             new Message.JoinIntent(1, "a"),
             new Message.UserEvent(1, "deploy", Bytes.of((byte) 1), true),
             new Message.Query(1, -2, HERE, "a", List.of(Bytes.of((byte) 0)), true, false, 3, 4, "load", Bytes.EMPTY),

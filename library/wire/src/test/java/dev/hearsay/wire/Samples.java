@@ -61,9 +61,9 @@ final class Samples {
                 Combinators.combine(addresses(0), anyNames(), answers()).as(Message.Relay::new),
                 Combinators.combine(times(), names(), flags()).as(Message.LeaveIntent::new),
                 Combinators.combine(
-                                times(), names(), flags(), Arbitraries.longs().between(1, 0xFFFF_FFFFL))
-                        .as((time, name, prune, incarnation) ->
-                                new Message.BoundLeaveIntent(new Message.LeaveIntent(time, name, prune), incarnation)),
+                                times(), names(), flags(), Arbitraries.longs().between(1, 0xFFFF_FFFFL), flags())
+                        .as((time, name, prune, incarnation, forced) -> new Message.BoundLeaveIntent(
+                                new Message.LeaveIntent(time, name, prune), incarnation, forced)),
                 Combinators.combine(times(), names()).as(Message.JoinIntent::new),
                 Combinators.combine(octets(), octets(), bytes(300))
                         .as(Message.Extension::new)

@@ -3,6 +3,7 @@ package dev.hearsay.core.membership;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.LamportClock;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.Message.BoundLeaveIntent;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.StreamMessage.StatusTime;
@@ -77,9 +78,9 @@ public final class Intents {
     }
 
     /** Handles a leave intent from a member or an operator, and repeats it if it is new. */
-    public void onLeave(Message.LeaveIntent intent, long incarnation, Membership membership, long now, Outbox out) {
-        if (acceptLeave(intent, incarnation, membership, now, out)) {
-            tellLeave(intent, incarnation);
+    public void onLeave(BoundLeaveIntent bound, Membership membership, long now, Outbox out) {
+        if (acceptLeave(bound, membership, now, out)) {
+            tellLeave(bound);
         }
     }
 
@@ -96,7 +97,7 @@ public final class Intents {
     public void announceMove(String self) {
         long time = clock.tick();
         statusTimes.put(self, time);
-        tellLeave(new Message.LeaveIntent(time, self, false), incarnation(self));
+        tellLeave(new BoundLeaveIntent(new Message.LeaveIntent(time, self, false), incarnation(self), false));
         // A member that learns of the leave from an exchange stores a time one higher (see merge).
         clock.tick();
     }
@@ -118,8 +119,9 @@ public final class Intents {
         long time = clock.tick();
         // A member that learned of the leave from an exchange has stored a time one higher (see merge).
         Message.LeaveIntent intent = new Message.LeaveIntent(prune ? clock.tick() : time, node, prune);
-        acceptLeave(intent, incarnation, membership, now, out);
-        tellLeave(intent, incarnation);
+        BoundLeaveIntent bound = new BoundLeaveIntent(intent, incarnation, member != null && !this.node.isSelf(member));
+        acceptLeave(bound, membership, now, out);
+        tellLeave(bound);
         return member != null;
     }
 
@@ -128,8 +130,8 @@ public final class Intents {
         return member == null ? UNBOUND : member.incarnation();
     }
 
-    private void tellLeave(Message.LeaveIntent intent, long incarnation) {
-        tell(intent.node(), incarnation == UNBOUND ? intent : new Message.BoundLeaveIntent(intent, incarnation));
+    private void tellLeave(BoundLeaveIntent bound) {
+        tell(bound.intent().node(), bound.incarnation() == UNBOUND ? bound.intent() : bound);
     }
 
     private void tell(String node, Message.Upper intent) {
@@ -184,12 +186,9 @@ public final class Intents {
             // The claims were merged before: if the member is live now, it has come back since, and only its own join
             // intent may be late. Marking it would leave it marked for good.
             if (member == null || node.isSelf(member) || !member.claimed().live()) {
+                Message.LeaveIntent intent = new Message.LeaveIntent(at, name, false);
                 acceptLeave(
-                        new Message.LeaveIntent(at, name, false),
-                        left.getOrDefault(name, UNBOUND),
-                        membership,
-                        now,
-                        out);
+                        new BoundLeaveIntent(intent, left.getOrDefault(name, UNBOUND), false), membership, now, out);
             }
         }
         String self = membership.self().name();
@@ -221,7 +220,7 @@ public final class Intents {
         }
     }
 
-    /** Returns returns whether this incarnation of the member means to leave. */
+    /** Returns whether this incarnation of the member means to leave. */
     boolean leaving(String node, long incarnation) {
         Leaver leaver = leavers.get(node);
         return leaver != null && !Incarnation.newer(incarnation, leaver.incarnation());
@@ -238,8 +237,9 @@ public final class Intents {
         leavers.remove(node);
     }
 
-    private boolean acceptLeave(
-            Message.LeaveIntent intent, long incarnation, Membership membership, long now, Outbox out) {
+    private boolean acceptLeave(BoundLeaveIntent bound, Membership membership, long now, Outbox out) {
+        Message.LeaveIntent intent = bound.intent();
+        long incarnation = bound.incarnation();
         if (!clock.witness(intent.time())) {
             return false;
         }
@@ -263,9 +263,10 @@ public final class Intents {
         statusTimes.put(member.name(), intent.time());
         long leaver = incarnation == UNBOUND ? member.incarnation() : incarnation;
         // An operator who removes a failed member may have missed its last refutations.
-        if (member.claimed().live()
-                ? Incarnation.newer(member.incarnation(), leaver)
-                : Incarnation.restarted(leaver, member.incarnation()) && !intent.prune()) {
+        boolean removal = bound.forced() && !member.claimed().live();
+        if (removal
+                ? Incarnation.restarted(leaver, member.incarnation()) && !intent.prune()
+                : Incarnation.newer(member.incarnation(), leaver)) {
             return true;
         }
         leavers.put(member.name(), new Leaver(leaver, incarnation != UNBOUND || isNamed(member.name(), leaver)));
