@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * loses, corrupts or delays packets at random, and for a grace period after. It applies when a node reads what waited
  * during a pause or block, which may be news of a real death. And it applies to the former address of a member that was
  * restarted elsewhere. While more than a third of all packets are lost, there is no such deadline: every transmission
- * of a refutation may be lost, and push/pull times out.
+ * of a refutation may be lost, and push/pull times out. A damped member is shown again only after its hold.
  *
  * <p>With an {@link Adversary}, the first three invariants do not hold, and there are members that nobody started.
  */
@@ -172,7 +172,8 @@ public final class Invariants {
                 throw violated(observer, after.name() + " is up and reachable, but declared dead: " + after);
             }
             falseVerdicts++;
-            verdicts.add(new Verdict(engine.now() + grace, observer, subject, after));
+            long hold = after.damped() ? engine.config().flapMaxHoldNanos() : 0;
+            verdicts.add(new Verdict(engine.now() + hold + grace, observer, subject, after));
         }
     }
 

@@ -40,7 +40,8 @@ final class Direction {
             entry("agent/cli", Set.of("agent/server", "simulator/experiment")));
 
     /** Examples stand on what is published. */
-    private static final Set<String> BELOW_EXAMPLES = Set.of("integrations/spring-boot-starter", "simulator/gossipsub", "library/learning");
+    private static final Set<String> BELOW_EXAMPLES =
+            Set.of("integrations/spring-boot-starter", "simulator/gossipsub", "library/learning");
 
     /**
      * The components of the core, each allowed to use those before it. They share the vocabulary in {@code dev.hearsay.core};

@@ -125,6 +125,7 @@ final class Separations {
                         > all.size());
     }
 
+    /** A suspect at its old address keeps its name from a new process until the verdict. */
     private boolean allListEachOther() {
         List<Instance> all = stage.instances();
         return all.stream()
@@ -132,6 +133,8 @@ final class Separations {
                         .allMatch(other -> viewer.cluster()
                                 .member(other.name())
                                 .filter(Separations::answers)
+                                .filter(member -> member.address()
+                                        .equals(other.cluster().self().address()))
                                 .isPresent()));
     }
 
