@@ -237,10 +237,25 @@ final class BroadcastTree {
 
     /** Forgets all about a member. If it is still a neighbor, the edge starts anew. */
     void reset(String member) {
+        reset(member, false);
+    }
+
+    /**
+     * Frames to or from the member may have been lost. If it was ahead, it is asked once more: it may not have noticed
+     * the loss, and then does not repeat its announcement.
+     */
+    void onLoss(String member) {
+        reset(member, true);
+    }
+
+    private void reset(String member, boolean askAgain) {
         Edge edge = edges.remove(member);
         if (edge != null) {
             context.scheduler().cancel(edge);
             parent.forget(edge);
+            if (askAgain && edge.ahead() && !edge.recalled()) {
+                edge(member).recall(edge);
+            }
             parent.review();
             announceNews();
         }

@@ -20,6 +20,9 @@ final class Edge {
     private long theirFirst;
     private long theirNext;
 
+    /** Whether what the member holds is known only from before a link was lost. */
+    private boolean recalled;
+
     /** The member's clock minus ours, too low by one transit. A subscription thus never seems younger than it is. */
     private @Nullable Long clockOffset;
 
@@ -59,7 +62,20 @@ final class Edge {
         return Math.max(0, theirFirst - Math.max(1, log.next()));
     }
 
+    boolean recalled() {
+        return recalled;
+    }
+
+    /** Takes over what the member had announced on a lost edge. */
+    void recall(Edge lost) {
+        theirFirst = lost.theirFirst;
+        theirNext = lost.theirNext;
+        clockOffset = lost.clockOffset;
+        recalled = true;
+    }
+
     void onHead(TopicHead head) {
+        recalled = false;
         theirFirst = head.first();
         theirNext = head.next();
         if (head.type() == TopicHead.Type.IHAVE) {

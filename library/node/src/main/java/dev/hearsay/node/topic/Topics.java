@@ -184,7 +184,7 @@ public final class Topics implements Links.Receiver {
     }
 
     private void onLoss(String member) {
-        trees().forEach(tree -> tree.reset(member));
+        trees().forEach(tree -> tree.onLoss(member));
     }
 
     private List<BroadcastTree> trees() {
