@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Remembers the clocks of the last few members heard from, which is the only way to tell whether this node's own clock
  * is right. The readings are discarded when the own clock is set, or the machine was suspended.
+ * They are also discarded after a long pause, when those that have waited in the socket would make this clock look ahead.
  */
 final class OtherClocks {
     /** How many members' clocks are remembered. */
@@ -21,6 +23,9 @@ final class OtherClocks {
     private static final int MIN_CLOCKS = 3;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /** How long it takes to read what has waited during a pause. A guess. */
+    private static final long BACKLOG_MILLIS = 1000;
 
     private final HybridClock clock;
 
@@ -40,6 +45,9 @@ final class OtherClocks {
     /** See {@link HybridClock#steps}. */
     private int steps;
 
+    /** When the last long pause ended, on the monotonic clock. */
+    private @Nullable Long resumedAt;
+
     /** The offset that was last reported to the application. */
     private long told;
 
@@ -49,8 +57,18 @@ final class OtherClocks {
         this.skewMillis = context.config().skewNanos() / NANOS_PER_MILLI;
     }
 
+    void onPause(long nanos, long now) {
+        if (nanos / NANOS_PER_MILLI > skewMillis / 2) {
+            resumedAt = now;
+            shown.clear();
+        }
+    }
+
     /** Records a member's wall time. */
     void hear(String member, long wallMillis, long now) {
+        if (resumedAt != null && (now - resumedAt) / NANOS_PER_MILLI < BACKLOG_MILLIS) {
+            return;
+        }
         forgetIfSet();
         shown.remove(member);
         shown.put(member, wallMillis - now / NANOS_PER_MILLI);

@@ -90,6 +90,11 @@ public final class SharedState {
         ownFacts = new OwnFacts(self, context);
     }
 
+    /** Notes that the process has just stood still for so long. */
+    public void onPause(long nanos, long now) {
+        clocks.onPause(nanos, now);
+    }
+
     /** Starts the exchanges, and overrides any restored facts of this member's earlier processes. */
     public void start(long now, Outbox out) {
         if (!config.enabled()) {

@@ -92,6 +92,20 @@ class MachineFaultsTest {
     }
 
     @Test
+    void what_has_waited_during_a_pause_does_not_make_the_clock_look_ahead() {
+        SimulatedClusters clusters = SimulatedClusters.of(4).seeds(0).start();
+        clusters.run(MINUTE).pause(0);
+        for (int node = 1; node < 4; node++) {
+            var unused = map(clusters, node).put("k" + node, "v");
+        }
+        clusters.run(MINUTE.multipliedBy(2)).resume(0);
+        for (int i = 0; i < 20; i++) {
+            clusters.await(map(clusters, 0).put("k", "v" + i), SECOND);
+            clusters.run(Duration.ofMillis(5));
+        }
+    }
+
+    @Test
     void listeners_hear_late_but_in_order_while_the_executor_is_slow_or_full() {
         SimulatedClusters clusters = SimulatedClusters.of(1).start();
         List<String> heard = new ArrayList<>();
