@@ -36,6 +36,11 @@ final class Conditions {
                 && known.incarnation() == other.cluster().self().incarnation();
     }
 
+    /** Returns how much a machine's connections can queue at its uplink: a window of 1 MiB for each. */
+    static long mostQueuedBytes(Stage stage) {
+        return (1L << 20) * (stage.machines() - 1);
+    }
+
     /** Runs the action just before and just after each fault begins or ends, when it is most likely to go wrong. */
     static void aroundFaults(Stage stage, Runnable action) {
         for (Duration time : stage.faultTimes()) {

@@ -54,8 +54,6 @@ final class PartitionsRun implements WorkloadRun {
     private static final Duration NEWS = Duration.ofSeconds(5);
 
     private static final Duration WATCH = Duration.ofMillis(500);
-    /** What a simulated connection takes before the peer has any of it. */
-    private static final long WINDOW_BYTES = 1 << 20;
 
     /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
     private static final Duration IDLE_LINK =
@@ -127,7 +125,7 @@ final class PartitionsRun implements WorkloadRun {
     /** Returns how long an answer and the next request can wait behind the states that a member's connections have taken. */
     private Duration queueing() {
         long bandwidth = stage.network().bandwidth();
-        long bytes = Math.min((long) settings.count() * settings.stateBytes(), WINDOW_BYTES * (stage.machines() - 1));
+        long bytes = Math.min((long) settings.count() * settings.stateBytes(), Conditions.mostQueuedBytes(stage));
         return bandwidth == 0 ? Duration.ZERO : Duration.ofMillis(2_000 * bytes / bandwidth);
     }
 

@@ -260,6 +260,7 @@ public final class RequestsWorkload implements WorkloadType {
                 return false;
             }
             if (!call.acquainted
+                    || (failure instanceof MemberUnreachableException && othersMayFillUplink())
                     || !sound(pair, probed)
                     || !Conditions.spared(stage, pair.from, call.began.minus(BACKLOG), Conditions.STALLS)) {
                 return true;
@@ -267,6 +268,14 @@ public final class RequestsWorkload implements WorkloadType {
             boolean afterFault =
                     !sound(pair, Duration.ZERO) || pair.to.startedAt().compareTo(pair.from.startedAt()) > 0;
             return afterFault && stage.now().compareTo(probed.plus(deadLink)) <= 0;
+        }
+
+        /** Returns whether answers can wait behind another workload's transfers until their link counts as silent. */
+        private boolean othersMayFillUplink() {
+            long bandwidth = stage.network().bandwidth();
+            return !stage.alone()
+                    && bandwidth > 0
+                    && 1_000 * Conditions.mostQueuedBytes(stage) / bandwidth > deadLink.toMillis() * 3 / 4;
         }
 
         private boolean sound(Pair pair, Duration since) {
