@@ -13,14 +13,14 @@ import java.util.TreeMap;
 
 /** Makes scenario files that run workloads on the library. Clusters are small, and settings stay near the defaults. */
 final class RandomDeployment {
-    private static final int MOST_MEMBERS = 7;
+    private static final int MAX_MEMBERS = 7;
 
     private RandomDeployment() {}
 
     /** Returns the file of that number, with those workloads and at most so many members. */
     static String text(long number, int most, List<WorkloadType> workloads) {
         Dice dice = new Dice(number);
-        int members = Math.min(most, dice.chance(70) ? dice.between(3, 4) : dice.between(2, MOST_MEMBERS));
+        int members = Math.min(most, dice.chance(70) ? dice.between(3, 4) : dice.between(2, MAX_MEMBERS));
         // Thin links make a long transfer cheap, but only workloads that do little can live on them.
         boolean thin = workloads.stream().allMatch(WorkloadType::runsForDays) && dice.chance(12);
         // Slow timers would not tick during that transfer.

@@ -152,7 +152,7 @@ abstract class DataCell {
     /** What one process has added to a counter. Processes count in different bytes of the sum, so a read tells them apart. */
     static final class CounterShare extends DataCell {
         static final int SHARES = 7;
-        static final int MOST_ADDITIONS = 255;
+        static final int MAX_ADDITIONS = 255;
 
         private final int shift;
         private final int sign;
@@ -165,7 +165,7 @@ abstract class DataCell {
 
         @Override
         List<Integer> read(State state) {
-            int additions = (int) ((sign * state.counter(collection).value()) >>> shift) & MOST_ADDITIONS;
+            int additions = (int) ((sign * state.counter(collection).value()) >>> shift) & MAX_ADDITIONS;
             return additions == 0 ? List.of() : List.of(additions - 1);
         }
 

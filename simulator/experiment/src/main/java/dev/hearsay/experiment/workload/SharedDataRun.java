@@ -171,7 +171,7 @@ final class SharedDataRun implements WorkloadRun {
                 expires ? add(new CounterShare("expiring-" + cells.size(), 0, false), SMALL_BYTES) : counter(process);
         };
         boolean counts = cell instanceof CounterShare;
-        if (!cell.busy && !(counts && cell.history.size() == CounterShare.MOST_ADDITIONS)) {
+        if (!cell.busy && !(counts && cell.history.size() == CounterShare.MAX_ADDITIONS)) {
             boolean deletes = !counts && !model.observe(process, cell).isEmpty() && dice.chance(60);
             var unused = perform(process, cell, deletes, deletes ? 0 : ttl);
         }
