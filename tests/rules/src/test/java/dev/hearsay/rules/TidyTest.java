@@ -56,6 +56,18 @@ class TidyTest {
     }
 
     @Test
+    void theGossipSubRouterAndItsSimulatorFollowTheCoresRules() {
+        DescribedPredicate<JavaClass> machine =
+                JavaClass.Predicates.resideInAnyPackage("dev.hearsay.gossipsub.router", "dev.hearsay.gossipsub.sim");
+        for (String module : List.of("library/gossipsub", "simulator/gossipsub")) {
+            none(BannedApis.check(classes(module).that(machine)));
+            none(HashOrder.check(repository.java(module, "main").stream()
+                    .filter(file -> file.path().matches(".*/gossipsub/(router|sim)/.*"))
+                    .toList()));
+        }
+    }
+
+    @Test
     void whatApplicationsAreTestedWithReadsNoClockAndHasNoChanceOrOrderOfItsOwn() {
         none(BannedApis.checkFixture(classes("simulator/sim").that(FIXTURE)));
     }

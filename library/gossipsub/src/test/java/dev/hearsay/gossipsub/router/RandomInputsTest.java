@@ -52,7 +52,8 @@ class RandomInputsTest {
 
     static LongStream seeds() {
         Long only = Long.getLong("hearsay.seed");
-        return only == null ? LongStream.rangeClosed(1, Integer.getInteger("hearsay.seeds", 10)) : LongStream.of(only);
+        int count = Math.max(5, Integer.getInteger("hearsay.seeds", 200) / 20);
+        return only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only);
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -44,7 +44,7 @@ final class AccessLink {
 
     /** Returns how long a chunk that reaches the downlink now takes to get through it, in nanoseconds. */
     long receive(int bytes) {
-        downlinkFreeAt = Math.max(network.now(), downlinkFreeAt + (long) (bytes * downlinkNanosPerByte));
+        downlinkFreeAt = Math.max(network.now(), downlinkFreeAt) + (long) (bytes * downlinkNanosPerByte);
         return downlinkFreeAt - network.now();
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 public record SpreadRun(Deliveries deliveries, double copies) {
     private static final int DIALS = 10;
     private static final int MESSAGES = 10;
-    private static final int SECONDS_APART = 3;
+    private static final int SECONDS_APART = 4;
 
     /** Spreads ten messages of that size with a strategy. Only the mesh uses IDONTWANT. */
     public static SpreadRun of(Strategy strategy, int peers, int bytes, long seed) {

@@ -1,0 +1,99 @@
+package dev.hearsay.gossipsub.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.gossipsub.Scoring;
+import dev.hearsay.gossipsub.router.Footprint;
+import dev.hearsay.gossipsub.router.RouterConfig;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What routers achieve together, under the {@link Checkers}. A hundredth of {@code -Dhearsay.seeds} is run. */
+class PromisesTest {
+    static LongStream seeds() {
+        Long only = Long.getLong("hearsay.seed");
+        int count = Math.max(1, Integer.getInteger("hearsay.seeds", 200) / 100);
+        return only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void nobodyIsGraylistedWithoutAttackersDownToATenthOfTheRate(long seed) {
+        for (double share : new double[] {1, 0.1}) {
+            CalmRun run = CalmRun.of(share, 30, 30, seed);
+            assertEquals(0, run.graylisted());
+            assertEquals(0, run.deliveries().lost());
+        }
+    }
+
+    /** Its links carry messages one way only, so P3 prunes some honest peers. */
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void aSinglePublisherLosesNothing(long seed) {
+        CalmRun run = CalmRun.of(1, 1, 30, seed);
+        assertEquals(0, run.deliveries().lost());
+        assertTrue(run.lowestScore() > Scoring.defaults().gossipThreshold(), run::toString);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("seeds")
+    void liarsAreCutOutAndHonestMessagesArrive(long seed) {
+        PeerNetwork network = new PeerNetwork(seed).expectPerSecond(10);
+        network.observe(new Checkers(network));
+        // Small tables and meshes, so that their bounds are reached.
+        Footprint bounds = new Footprint(150, 100_000, 3, 1);
+        List<SimPeer> peers = network.add(
+                30, RouterConfig.builder().mesh(3, 4, 5).bounds(bounds).build());
+        List<SimPeer> honest = peers.subList(2, peers.size());
+        SimPeer forger = peers.get(0);
+        SimPeer withholder = peers.get(1);
+        forger.behave(Conduct.FORGER);
+        withholder.behave(Conduct.WITHHOLDER);
+        network.dial(peers, peers, 5);
+        network.run(Duration.ofSeconds(2));
+        List<SimPeer> victims = honest.stream().filter(forger::isConnectedTo).toList();
+        Deliveries deliveries = network.observe(new Deliveries(honest));
+        network.publishSteadily(honest, 400, 10, 2048);
+
+        network.publishSteadily(List.of(forger), 4, 1, 2048);
+        network.run(Duration.ofSeconds(4));
+        for (SimPeer peer : victims) {
+            assertEquals(
+                    "graylisted: 4 invalid messages on \"blocks\"",
+                    peer.explain(forger).summary());
+            assertFalse(peer.isConnectedTo(forger));
+        }
+
+        network.run(Duration.ofSeconds(45));
+        assertEquals(0, deliveries.lost());
+        for (SimPeer peer : honest) {
+            assertFalse(
+                    peer.mesh().contains(withholder),
+                    () -> peer.explain(withholder).toString());
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(Attack.class)
+    void scoringDrivesSybilsOutOfTheMeshesAndLosesNothing(Attack attack) {
+        AttackRun run = AttackRun.of(attack, Defense.SCORED, 20, 80, 1);
+        assertEquals(0, run.deliveries().lost());
+        assertEquals(0, run.honestGraylisted());
+        assertTrue(run.sybilShare() < 0.25, run::toString);
+    }
+
+    @Test
+    void idontwantSavesMoreThanAFifthOfTheBytesOfLargeMessages() {
+        SpreadRun without = SpreadRun.ofLargeMessages(false, 100, 1);
+        SpreadRun with = SpreadRun.ofLargeMessages(true, 100, 1);
+        assertEquals(0, with.deliveries().lost());
+        assertTrue(with.copies() < 0.79 * without.copies(), () -> with + " beside " + without);
+    }
+}
