@@ -1,5 +1,8 @@
 package dev.hearsay.experiment.validation;
 
+import dev.hearsay.gossipsub.sim.Attack;
+import dev.hearsay.gossipsub.sim.Defense;
+import dev.hearsay.gossipsub.sim.Strategy;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,6 +31,8 @@ final class Summary {
             * Lifeguard: we run a subset of the paper's anomalies, in which long blocks weigh more. The full output shows larger
               differences for single components.
             * Phi accrual: the paper assumes a known mean and deviation. A short window estimates them poorly.
+            * Vyzovitis: the published losses are second-hand, from a network ten times as large. At our size, GossipSub 1.1 loses
+              nothing even without scoring, but Sybils keep their places in the meshes.
             """;
 
     private static final List<Line> LINES = List.of(
@@ -61,7 +66,25 @@ final class Summary {
             new Line("lifeguard", "Lifeguard 2018", "bytes, % of SWIM", cell(0, "bytes %", "Lifeguard", "5")),
             new Line("lifeguard", "Lifeguard 2018", "latency, % of SWIM", cell(0, "latency %", "Lifeguard", "5")),
             new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 100", cell(0, "mistakes", "100", "3")),
-            new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 1000", cell(0, "mistakes", "1000", "3")));
+            new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 1000", cell(0, "mistakes", "1000", "3")),
+            attack(Attack.ECLIPSE, Defense.PLAIN, "% lost"),
+            attack(Attack.ECLIPSE, Defense.UNSCORED, "Sybils, % of mesh"),
+            attack(Attack.ECLIPSE, Defense.SCORED, "Sybils, % of mesh"),
+            attack(Attack.ECLIPSE, Defense.SCORED, "% lost"),
+            attack(Attack.COLD_BOOT, Defense.PLAIN, "% lost"),
+            attack(Attack.COLD_BOOT, Defense.UNSCORED, "% lost"),
+            attack(Attack.COLD_BOOT, Defense.SCORED, "% lost"),
+            attack(Attack.COVERT_FLASH, Defense.PLAIN, "p99 ms"),
+            attack(Attack.COVERT_FLASH, Defense.UNSCORED, "p99 ms"),
+            attack(Attack.COVERT_FLASH, Defense.SCORED, "p99 ms"),
+            attack(Attack.COVERT_FLASH, Defense.SCORED, "% lost"),
+            spread(Strategy.FLOOD, "copies"),
+            spread(Strategy.ANNOUNCE, "copies"),
+            spread(Strategy.MESH, "copies"),
+            spread(Strategy.FLOOD, "p99 ms"),
+            spread(Strategy.ANNOUNCE, "p99 ms"),
+            spread(Strategy.MESH, "p99 ms"),
+            new Line("gossipsub-spread", "Vac 2024", "IDONTWANT, % saved at 500 KB", cell(1, "% saved", "500 KB")));
 
     /** Picks one figure from the tables of a section. */
     private interface Cell {
@@ -91,6 +114,17 @@ final class Summary {
                 .filter(line -> line.section.equals(section.name()))
                 .map(line -> line.markdown(tables))
                 .collect(Collectors.joining());
+    }
+
+    private static Line attack(Attack attack, Defense defense, String figure) {
+        String name = attack.scenario().replace("gossipsub-", "").replace('-', ' ');
+        String label = name + ", " + defense.label() + ": " + figure;
+        return new Line(
+                "gossipsub-attacks", "Vyzovitis 2020", label, cell(0, figure, attack.scenario(), defense.label()));
+    }
+
+    private static Line spread(Strategy strategy, String figure) {
+        return new Line("gossipsub-spread", "", strategy.label() + ": " + figure, cell(0, figure, strategy.label()));
     }
 
     private static Cell cell(int table, String figure, String... cases) {

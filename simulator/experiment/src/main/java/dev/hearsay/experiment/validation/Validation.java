@@ -19,7 +19,9 @@ public final class Validation {
             new SwimLoad(),
             new SwimFalseSuspicions(),
             new LifeguardTable(),
-            new PhiMistakes());
+            new PhiMistakes(),
+            new SybilAttacks(),
+            new SpreadAmongStrangers());
 
     private Validation() {}
 

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
+import dev.hearsay.gossipsub.sim.Attack;
+import dev.hearsay.gossipsub.sim.Defense;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -147,6 +149,31 @@ class SectionsTest {
         assertTrue(table.figure("FP", "SWIM", "5").measured() > 100, table::toString);
         assertTrue(table.figure("FP %", "Lifeguard", "5").measured() < 20, table::toString);
         assertEquals(100, table.figure("latency %", "Lifeguard", "5").measured(), 30, table::toString);
+    }
+
+    /** Vyzovitis et al. 2020: version 1.0 loses or delays messages under each attack, and scoring loses none. */
+    @Test
+    void sybils_hurt_gossipsub_without_its_defenses_and_not_with_scoring() {
+        Table table = run(new SybilAttacks()).get(0);
+        for (Attack attack : Attack.values()) {
+            String name = attack.scenario();
+            double delay = table.figure("p99 ms", name, Defense.SCORED.label()).measured();
+            assertEquals(0, table.figure("% lost", name, Defense.SCORED.label()).measured(), table::toString);
+            assertTrue(table.figure("p99 ms", name, Defense.PLAIN.label()).measured() > 5 * delay, table::toString);
+        }
+    }
+
+    @Test
+    void the_mesh_needs_fewer_bytes_than_flooding_and_less_time_than_announcing() {
+        Table table = run(new SpreadAmongStrangers()).get(0);
+        table.rows().forEach(row -> assertEquals(0, row.figures().get(2).measured(), row::toString));
+        double copies = table.figure("copies", "mesh").measured();
+        assertTrue(copies < table.figure("copies", "flooding").measured() / 2, table::toString);
+        assertTrue(copies > table.figure("copies", "announce and fetch").measured(), table::toString);
+        assertTrue(
+                table.figure("p99 ms", "mesh").measured()
+                        < table.figure("p99 ms", "announce and fetch").measured(),
+                table::toString);
     }
 
     /** Of 100,000 heartbeats 1,000 come after phi 2, known to 3 %. A window of 100 adds a fifth. */
