@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.scenario;
 
+import dev.hearsay.gossipsub.sim.Attack;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -23,6 +24,9 @@ public final class ReadyScenarios {
      * @throws IllegalArgumentException if there is none; the message says which there are
      */
     public static String file(String name) {
+        if (Attack.named(name).isPresent()) {
+            throw new IllegalArgumentException(name + " is built in and has no file: only 'hearsay sim run' takes it");
+        }
         if (!names().contains(name)) {
             throw new IllegalArgumentException(
                     "there is no ready scenario '" + name + "'" + Section.nearest(name, names()));

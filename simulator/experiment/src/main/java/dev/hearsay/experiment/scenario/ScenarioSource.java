@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.scenario;
 
+import dev.hearsay.gossipsub.sim.Attack;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -20,7 +21,7 @@ public record ScenarioSource(String name, String text) {
     /** Reads the file of this name, or else the ready scenario. */
     public static ScenarioSource of(String name) throws IOException {
         Path file = Path.of(name);
-        if (!Files.exists(file) && ReadyScenarios.names().contains(name)) {
+        if (!Files.exists(file) && (ReadyScenarios.names().contains(name) || Attack.named(name).isPresent())) {
             return new ScenarioSource(name + ".yaml", ReadyScenarios.file(name));
         }
         if (!Files.exists(file)) {

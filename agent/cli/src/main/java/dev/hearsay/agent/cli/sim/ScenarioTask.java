@@ -6,10 +6,16 @@ import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.experiment.scenario.ScenarioSource;
 import dev.hearsay.experiment.scenario.Variation;
+import dev.hearsay.gossipsub.sim.Attack;
+import dev.hearsay.gossipsub.sim.AttackRun;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -98,6 +104,25 @@ abstract class ScenarioTask extends SimTask {
             }
         }
         return all;
+    }
+
+    /** Returns the GossipSub attack that is asked for, unless the argument names something else or a file. */
+    final Optional<AttackReport> attack() throws UsageException {
+        Optional<Attack> attack = Attack.named(word());
+        if (attack.isEmpty() || Files.exists(Path.of(word()))) {
+            return Optional.empty();
+        }
+        if (!variations.isEmpty() || !watch.isEmpty()) {
+            throw new UsageException(word() + " takes no -set or -watch: only -members, -duration and -seed change it");
+        }
+        int peers = members.isEmpty() ? AttackRun.HONEST_PEERS : FlagValues.number("-members", members, 2, 10_000);
+        Duration time =
+                duration.isEmpty() ? Duration.ofSeconds(AttackRun.SECONDS) : FlagValues.duration("-duration", duration);
+        if (time.toNanosPart() != 0 || time.compareTo(Duration.ofDays(1)) > 0) {
+            throw UsageException.invalid("-duration", duration, "must be whole seconds, from 1s to 24h");
+        }
+        long chosen = seed.isEmpty() ? 1 : FlagValues.seed("-seed", seed);
+        return Optional.of(new AttackReport(attack.get(), peers, (int) time.toSeconds(), chosen));
     }
 
     private static void shortForm(List<Variation> all, String path, String value) {

@@ -6,11 +6,15 @@ import dev.hearsay.agent.cli.UsageException;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.gossipsub.sim.Attack;
+import dev.hearsay.gossipsub.sim.AttackRun;
 import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -32,6 +36,17 @@ final class SimListCommand extends SimTask {
     @Option(names = "-format", order = 1, paramLabel = "text|json", description = "How to print. Default: text.")
     private String format = "text";
 
+    private record Entry(String name, int members, Duration duration, String about) {
+        static Entry of(Scenario scenario) {
+            return new Entry(scenario.name(), scenario.members().count(), scenario.duration(), scenario.about());
+        }
+
+        static Entry of(Attack attack) {
+            return new Entry(
+                    attack.scenario(), AttackRun.HONEST_PEERS, Duration.ofSeconds(AttackRun.SECONDS), attack.about());
+        }
+    }
+
     SimListCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
@@ -39,8 +54,12 @@ final class SimListCommand extends SimTask {
     @Override
     int run() throws UsageException {
         boolean json = FlagValues.json(format);
-        List<Scenario> all =
-                ReadyScenarios.names().stream().map(ReadyScenarios::scenario).toList();
+        List<Entry> all = Stream.concat(
+                        ReadyScenarios.names().stream()
+                                .map(ReadyScenarios::scenario)
+                                .map(Entry::of),
+                        Stream.of(Attack.values()).map(Entry::of))
+                .toList();
         if (json) {
             out.println(GoJson.show(all.stream().map(SimListCommand::fields).toList()));
         } else {
@@ -51,20 +70,20 @@ final class SimListCommand extends SimTask {
         return PASSED;
     }
 
-    private static Map<String, Object> fields(Scenario scenario) {
+    private static Map<String, Object> fields(Entry scenario) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", scenario.name());
-        fields.put("members", scenario.members().count());
+        fields.put("members", scenario.members());
         fields.put("seconds", scenario.duration().toSeconds());
         fields.put("about", scenario.about());
         return fields;
     }
 
-    private void print(Scenario scenario, int width) {
+    private void print(Entry scenario, int width) {
         String head = String.format(
                 "%-" + width + "s  %6d members  %6s  ",
                 scenario.name(),
-                scenario.members().count(),
+                scenario.members(),
                 Durations.text(scenario.duration()));
         // Show only the first sentence of the description.
         List<String> lines =

@@ -11,7 +11,9 @@ import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.scenario.Scenario;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -34,6 +36,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim run rack-loss",
             "  hearsay sim run rack-loss -members=500 -set network.loss=5%% -out=result",
             "  hearsay sim run mine.yaml -seed=42 -watch=n7",
+            "  hearsay sim run gossipsub-eclipse -members=200",
             "",
             "Exits with 0 if all came out as expected, 2 if not or if an invariant broke, 1 if there is something wrong with the input."
         })
@@ -67,6 +70,10 @@ final class SimRunCommand extends ScenarioTask {
     @Override
     int run() throws UsageException, IOException {
         boolean json = FlagValues.json(format);
+        Optional<AttackReport> attack = attack();
+        if (attack.isPresent()) {
+            return run(attack.get(), json);
+        }
         Scenario scenario = scenario();
         long seed = seed(scenario);
         Optional<ResultFolder> keeps =
@@ -89,6 +96,14 @@ final class SimRunCommand extends ScenarioTask {
             }
         }
         return code(result);
+    }
+
+    private int run(AttackReport attack, boolean json) throws UsageException {
+        if (!folder.isEmpty()) {
+            throw new UsageException(word() + " writes no folder: leave out -out, and redirect -format=json to a file");
+        }
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        return attack.run(quiet ? nowhere : out, json, progress && !quiet ? err : nowhere) ? PASSED : FAILED;
     }
 
     private RunResult run(Scenario scenario, long seed) {

@@ -165,10 +165,36 @@ class SimCommandsTest {
                 names.add(line.split(" ")[0]);
             }
         }
-        assertEquals(ReadyScenarios.names(), names);
+        List<String> expected = new ArrayList<>(ReadyScenarios.names());
+        expected.addAll(List.of("gossipsub-eclipse", "gossipsub-cold-boot", "gossipsub-covert-flash"));
+        assertEquals(expected, names);
         out.reset();
         assertEquals(0, run("show", "rack-loss"), said());
         assertTrue(said().startsWith("name: rack-loss\n"), said());
+    }
+
+    @Test
+    void aGossipSubAttackRunsAgainstEachDefense() {
+        assertEquals(0, run("run", "gossipsub-cold-boot", "-members=8", "-duration=5s", "-seed=3"), said());
+        assertTrue(said().startsWith("gossipsub-cold-boot: 8 honest peers, 32 Sybils, an attack of 5 s"), said());
+        assertTrue(said().matches("(?s).*\nGossipSub 1.0 .*\nwithout scoring .*\nwith scoring +none .*"), said());
+        out.reset();
+        assertEquals(0, run("run", "gossipsub-cold-boot", "-members=8", "-duration=5s", "-format=json"), said());
+        assertTrue(said().startsWith("{") && said().contains("\"passed\": true"), said());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "run gossipsub-eclipse -set=network.loss=5%, takes no -set",
+        "run gossipsub-eclipse -out=result, writes no folder",
+        "run gossipsub-eclipse -members=1, -members",
+        "run gossipsub-eclipse -duration=1500ms, whole seconds",
+        "show gossipsub-eclipse, is built in",
+        "replay gossipsub-eclipse, is built in"
+    })
+    void whatAGossipSubAttackCannotDoIsRefused(String command, String reason) {
+        assertEquals(1, run(command.split(" ")), said());
+        assertTrue(said().contains(reason), said());
     }
 
     @Test
