@@ -13,5 +13,8 @@ public final class GossipSubBench {
         if (arguments.isEmpty() || arguments.get(0).equals("cpu")) {
             CpuTrial.runIsolated(arguments.stream().skip(1).toList());
         }
+        if (arguments.isEmpty() || !arguments.get(0).equals("cpu")) {
+            SimulatedRows.run(arguments);
+        }
     }
 }

@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 /** The figures of {@code bench/run gossipsub} that come from the simulator. All but CPU time and heap follow from seeds. */
 final class SimulatedRows {
     /** The names of the rows, in the order in which they run. */
-    static final List<String> NAMES = List.of("rest", "scale", "attacks", "calm", "idontwant");
+    private static final List<String> NAMES = List.of("rest", "scale", "attacks", "calm", "idontwant");
 
     private static final int MANY = 10_000;
     private static final int FEW = 100;
@@ -36,7 +36,8 @@ final class SimulatedRows {
                 case "attacks" -> attacks();
                 case "calm" -> calm();
                 case "idontwant" -> idontwant();
-                default -> throw new IllegalArgumentException("there is no row '" + row + "': must be one of " + NAMES);
+                default ->
+                    throw new IllegalArgumentException("there is no row '" + row + "': must be cpu, or among " + NAMES);
             }
         }
     }

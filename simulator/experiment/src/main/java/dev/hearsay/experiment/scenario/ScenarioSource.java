@@ -21,7 +21,8 @@ public record ScenarioSource(String name, String text) {
     /** Reads the file of this name, or else the ready scenario. */
     public static ScenarioSource of(String name) throws IOException {
         Path file = Path.of(name);
-        if (!Files.exists(file) && (ReadyScenarios.names().contains(name) || Attack.named(name).isPresent())) {
+        if (!Files.exists(file)
+                && (ReadyScenarios.names().contains(name) || Attack.named(name).isPresent())) {
             return new ScenarioSource(name + ".yaml", ReadyScenarios.file(name));
         }
         if (!Files.exists(file)) {
