@@ -268,7 +268,7 @@ public final class Agent {
         figures.putAll(counters(handlers));
         LOG.info(
                 AgentLog.INDENTED,
-                "Figures:\n{}",
+                "Metrics:\n{}",
                 figures.entrySet().stream()
                         .map(figure -> "  " + figure.getKey() + " = " + figure.getValue())
                         .collect(Collectors.joining("\n")));

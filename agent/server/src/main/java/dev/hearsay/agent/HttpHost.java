@@ -42,7 +42,7 @@ record HttpHost(
     @Override
     public String notReady() {
         if (lifecycle.ending()) {
-            return "the agent is ending";
+            return "the agent is shutting down";
         }
         return gate.reason();
     }

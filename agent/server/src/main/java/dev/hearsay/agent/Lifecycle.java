@@ -144,7 +144,7 @@ final class Lifecycle {
 
     private void drain(Duration time) {
         if (!time.isZero()) {
-            out.println("==> Not ready any more, and going on for " + Durations.text(time)
+            out.println("==> No longer ready, and draining for " + Durations.text(time)
                     + " so that load balancers notice. A second signal ends that.");
             drained.completeOnTimeout(null, time.toNanos(), TimeUnit.NANOSECONDS)
                     .join();

@@ -107,7 +107,7 @@ class LifecycleTest {
         lifecycle.terminated();
         assertTrue(lifecycle.ending());
         CompletableFuture<Integer> code = CompletableFuture.supplyAsync(() -> lifecycle.end(cluster, TIMEOUT));
-        Await.until("it drains", TIMEOUT, () -> said().contains("going on for 3600s"));
+        Await.until("it drains", TIMEOUT, () -> said().contains("draining for 3600s"));
         assertEquals(List.of(), cluster.done, "still a member");
         lifecycle.terminated();
         assertEquals(0, code.get(30, TimeUnit.SECONDS));

@@ -28,10 +28,7 @@ import picocli.CommandLine.Unmatched;
         description = {
             "",
             // One paragraph, one string: picocli breaks the lines.
-            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, tells when "
-                    + "one of them appears, fails or leaves, and answers the other commands. It runs until Ctrl-C, which "
-                    + "leaves the cluster; SIGTERM stops it without a word, as a crash would. SIGHUP has it read its "
-                    + "configuration files again: log level, tags, services and event handlers.",
+            "Runs an agent: one member of a cluster. It finds the others through any member given with -join, reports when they join, fail or leave, and serves the other commands. Ctrl-C leaves the cluster. SIGTERM announces a restart and stops. SIGHUP reloads the log level, tags, services and event handlers from the configuration files.",
             ""
         },
         footer = {
@@ -49,7 +46,7 @@ final class AgentCommand extends CliCommand {
     @Option(
             names = "-print-config",
             order = 999,
-            description = "Shows what each setting is and where it comes from, secrets hidden, and starts nothing.")
+            description = "Prints each setting's value and source, without secrets, and exits.")
     private boolean printConfig;
 
     @Unmatched

@@ -41,8 +41,7 @@ public final class Cli {
         for (String arg : args) {
             // Java has replaced bytes that are not UTF-8 with this character, so the argument is lost.
             if (arg.indexOf('\uFFFD') >= 0) {
-                err.println(
-                        "Error: '" + arg + "' has bytes that are no UTF-8; write them in another way, as in Base64");
+                err.println("Error: '" + arg + "' is not valid UTF-8; encode it, for example in Base64");
                 return 1;
             }
         }

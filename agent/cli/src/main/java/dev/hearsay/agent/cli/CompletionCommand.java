@@ -19,11 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "completion",
         sortOptions = false,
         customSynopsis = "hearsay completion bash|zsh",
-        description = {
-            "",
-            "Prints a script that has the shell complete commands, flags and the values of flags with the Tab key.",
-            ""
-        },
+        description = {"", "Prints a script that completes commands, flags and their values in a shell.", ""},
         footer = {
             "",
             "In a shell, or in ~/.bashrc or ~/.zshrc for every shell:",

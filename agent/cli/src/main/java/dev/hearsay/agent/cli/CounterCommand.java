@@ -19,11 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "counter",
         sortOptions = false,
         customSynopsis = {"hearsay counter get [options] NAME", "   or: hearsay counter add [options] NAME [AMOUNT]"},
-        description = {
-            "",
-            "Reads and changes counters that all members share. What members add at the same time is all counted.",
-            ""
-        },
+        description = {"", "Reads and changes counters that all members share. Concurrent additions all count.", ""},
         footer = {
             "",
             "Examples:",
@@ -39,7 +35,7 @@ final class CounterCommand extends SharedCommand {
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "get|add",
-            description = "What to do. AMOUNT: a whole number, 1 if it is left out; a negative one subtracts.")
+            description = "What to do. AMOUNT is a whole number, 1 by default. A negative one subtracts.")
     private final List<String> words = new ArrayList<>();
 
     private long amount = 1;

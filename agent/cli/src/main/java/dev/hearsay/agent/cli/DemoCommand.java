@@ -13,9 +13,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay demo [options]",
         description = {
             "",
-            "Starts agents on loopback addresses, each a process of its own, and shows what each knows of the others: how soon "
-                    + "all hear an event and answer a query, and what happens when one is killed, comes back, and one leaves. Its dashboard opens in the browser. Then they stay up, so that you can try commands, until Ctrl-C. "
-                    + "Nothing is left behind.",
+            "Starts several agent processes on loopback addresses and opens the dashboard in a browser. It sends an event and a query, kills and restarts one agent, and makes another leave. The agents then keep running until Ctrl-C, so that you can try commands. Nothing is left behind.",
             ""
         },
         footer = {"", "Examples:", "  hearsay demo", "  hearsay demo --once | tee story.txt"})
@@ -26,10 +24,10 @@ final class DemoCommand extends CliCommand {
     @Option(
             names = "-base-port",
             paramLabel = "PORT",
-            description = "Where members listen; commands listen one above. Default: 7946.")
+            description = "The gossip port. The RPC port is the next one. Default: 7946.")
     private String basePort = "7946";
 
-    @Option(names = "-once", description = "Exits when the story is told.")
+    @Option(names = "-once", description = "Exits after the demonstration.")
     private boolean once;
 
     @Option(names = "-no-open", description = "Does not open the dashboard in a browser; -once does not either.")

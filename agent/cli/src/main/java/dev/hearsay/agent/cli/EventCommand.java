@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay event [options] name [payload]",
         description = {
             "",
-            "Tells all members that something happened. Each hears it once, and runs the event handlers it has for it. Name and "
-                    + "payload together have at most 512 bytes, unless the agent says otherwise. Flags stand before the name.",
+            "Sends an event to all members. Each receives it once and runs its matching event handlers. Name and payload together have at most 512 bytes by default. Flags go before the name.",
             ""
         },
         footer = {
@@ -36,8 +35,7 @@ final class EventCommand extends ClientCommand {
             arity = "0..1",
             fallbackValue = "true",
             paramLabel = "true|false",
-            description =
-                    "Whether, of several events of this name in quick succession, only the last matters. Default: true.")
+            description = "Whether handlers see only the last of a burst of events with this name. Default: true.")
     private String coalesce = "true";
 
     @Parameters(

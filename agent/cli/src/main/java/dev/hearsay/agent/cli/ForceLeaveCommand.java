@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "",
             "Marks a failed member as left, so that nobody tries to reach it any more.",
-            "Use it for members that will not come back. One that is alive objects and stays.",
+            "Use it for members that will not come back. A live member refutes this and stays.",
             ""
         },
         footer = {"", "Examples:", "  hearsay force-leave web-7", "  hearsay force-leave -prune web-7"})

@@ -18,12 +18,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "",
             "Tells a running agent to join a cluster through one or more of its members.",
-            "One that answers is enough: it tells about all the others.",
+            "One answer is enough: that member knows all the others.",
             ""
         },
         footer = {"", "Examples:", "  hearsay join 10.0.0.5", "  hearsay join -rpc-addr=127.0.0.2:7373 127.0.0.1:7946"})
 final class JoinCommand extends ClientCommand {
-    @Option(names = "-replay", description = "Asks for user events of the past too.")
+    @Option(names = "-replay", description = "Also replays recent user events.")
     private boolean replayFlag;
 
     @Parameters(

@@ -9,12 +9,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "keygen",
         customSynopsis = "hearsay keygen",
-        description = {
-            "",
-            "Makes a random key of 32 bytes and prints it in Base64: for AES-256, in the form that -encrypt takes here and in "
-                    + "Serf.",
-            ""
-        })
+        description = {"", "Prints a random AES-256 key in Base64, for -encrypt in Hearsay and in Serf.", ""})
 final class KeygenCommand extends CliCommand {
     private static final int KEY_BYTES = 32;
 

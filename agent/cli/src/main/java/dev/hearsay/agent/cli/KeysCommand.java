@@ -35,16 +35,16 @@ import picocli.CommandLine.Option;
             "It exits with 1 if a member reports an error or does not answer."
         })
 final class KeysCommand extends ClientCommand {
-    @Option(names = "-install", paramLabel = "KEY", description = "Has all members accept this key.")
+    @Option(names = "-install", paramLabel = "KEY", description = "Makes all members accept this key.")
     private String installFlag = "";
 
-    @Option(names = "-use", paramLabel = "KEY", description = "Has all members encrypt with this key.")
+    @Option(names = "-use", paramLabel = "KEY", description = "Makes all members encrypt with this key.")
     private String useFlag = "";
 
     @Option(
             names = "-remove",
             paramLabel = "KEY",
-            description = "Has all members forget this key. It must not be in use.")
+            description = "Removes this key from all members. It must not be in use.")
     private String removeFlag = "";
 
     @Option(names = "-list", description = "Shows the keys, and how many members have each.")

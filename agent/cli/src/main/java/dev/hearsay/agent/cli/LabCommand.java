@@ -25,10 +25,9 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Shows how gossip works, in the browser: a tour of two minutes, and a lab in which you choose members, protocol, loss "
-                    + "and latency, kill some, draw a partition, and watch. What runs there is Hearsay's own core, in virtual time: "
-                    + "the page needs no cluster and asks nobody. Until Ctrl-C.",
+                    + "and latency, kill some, draw a partition, and watch. The page runs Hearsay's own core in virtual time, and needs no cluster or network. The command runs until Ctrl-C.",
             "",
-            "With -export, writes the same as files for any web server, and ends.",
+            "With -export, it writes the pages as a static site and exits.",
             ""
         },
         footer = {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
         customSynopsis = "hearsay leave [options]",
         description = {
             "",
-            "Has the agent say goodbye to its cluster and stop. The others see it as left, not as failed.",
+            "Makes the agent leave its cluster gracefully and stop. The others see it as left, not as failed.",
             ""
         },
         footer = {"", "Example:", "  hearsay leave -rpc-addr=127.0.0.2:7373"})

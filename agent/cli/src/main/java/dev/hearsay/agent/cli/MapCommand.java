@@ -25,15 +25,14 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "",
-            "Reads and changes maps that all members share. Of two values of a key the later one stays. What the agent knows is "
-                    + "shown; what is written here, the others know a moment later.",
+            "Reads and changes maps that all members share. The later write to a key wins. Reads show this agent's copy, and writes reach the other members a moment later.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  hearsay map put routes eu 10.0.0.1",
-            "  hearsay map put -ttl=10m locks deploy web-1",
+            "  hearsay map put -ttl=10m banners home sale",
             "  hearsay map put -file=logo.png pictures logo",
             "  hearsay map routes",
             "",
@@ -49,14 +48,14 @@ final class MapCommand extends ValueCommand {
     @Option(
             names = "-ttl",
             paramLabel = "TIME",
-            description = "With put: the key is forgotten after this time, as 10m. Default: never.")
+            description = "With put: the key expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "list|get|put|delete",
-            description = "What to do; list if it is left out.")
+            description = "What to do. Default: list.")
     private final List<String> words = new ArrayList<>();
 
     private Duration timeToLive = Duration.ZERO;

@@ -26,7 +26,7 @@ final class MonitorCommand extends ClientCommand {
     @Option(
             names = "-log-level",
             paramLabel = "trace|debug|info|warn|err",
-            description = "The least level to show. Default: info.")
+            description = "The lowest level to show. Default: info.")
     private String logLevelFlag = "info";
 
     MonitorCommand(PrintStream out, PrintStream err) {

@@ -49,7 +49,7 @@ final class PartitionsCommand extends ClientCommand {
     @Option(
             names = "-among",
             paramLabel = "TAG=REGEXP",
-            description = "Only members in whose tag the expression is found. May be repeated: all must match.")
+            description = "Only members whose tag contains a match of the expression. May be repeated: all must match.")
     private final List<String> amongFlag = new ArrayList<>();
 
     @Option(names = "-count", paramLabel = "N", description = "How many partitions there are. Default: 1024.")

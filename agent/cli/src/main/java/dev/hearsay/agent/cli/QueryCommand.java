@@ -27,8 +27,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay query [options] name [payload]",
         description = {
             "",
-            "Asks the members something, and shows what they answer as it comes. Members answer if they have an event handler for the "
-                    + "query, each once. It ends when all have answered, or with the timeout. Flags stand before the name.",
+            "Sends a query to the members, and prints their answers as they arrive. Each member with a matching event handler answers once. The command ends when all have answered, or at the timeout. Flags go before the name.",
             ""
         },
         footer = {
@@ -48,14 +47,15 @@ final class QueryCommand extends ClientCommand {
     @Option(
             names = "-tag",
             paramLabel = "KEY=REGEXP",
-            description = "Asks only members in whose tag KEY the expression is found. May be repeated: all must be.")
+            description =
+                    "Asks only members whose tag KEY contains a match of the expression. May be repeated: all must match.")
     private final List<String> tagFlag = new ArrayList<>();
 
     @Option(
             names = "-timeout",
             paramLabel = "TIME",
             description =
-                    "How long to wait for answers, as 5s. Default: a few seconds, depending on the cluster's size.")
+                    "How long to wait for answers, such as 5s. Default: a few seconds, depending on the cluster's size.")
     private String timeoutFlag = "0";
 
     @Option(names = "-no-ack", description = "Members only answer the query, without acknowledging it first.")

@@ -25,8 +25,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay reachability [options]",
         description = {
             "",
-            "Tests whether the agent and all live members can reach each other: it asks them all, and each has to answer. It "
-                    + "exits with 1, and with advice, unless exactly those do.",
+            "Tests whether the agent and all live members can reach each other: it queries them all. Unless exactly the live members answer, it prints advice and exits with 1.",
             ""
         },
         footer = {"", "Examples:", "  hearsay reachability", "  hearsay reachability -verbose"})
@@ -107,8 +106,8 @@ final class ReachabilityCommand extends ClientCommand {
         named.forEach(name -> out.println("\t" + PlainText.line(name)));
         out.println(
                 more
-                        ? "They live, but are regarded as failed: packets get lost, or something is set up wrong."
-                        : "Their packets, or those to them, get lost, or something is set up wrong.");
+                        ? "They are running, but count as failed: packets get lost, or something is misconfigured."
+                        : "Their packets, or those to them, get lost, or something is misconfigured.");
         out.println(ADVICE);
         return 1;
     }

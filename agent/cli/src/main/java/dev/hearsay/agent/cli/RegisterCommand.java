@@ -27,15 +27,14 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "",
-            "Reads and changes registers that all members share. Values that members set without knowing of each other stand side "
-                    + "by side, until one is set in their place.",
+            "Reads and changes registers that all members share. Concurrent writes are all kept, until a later write replaces them.",
             ""
         },
         footer = {
             "",
             "Examples:",
-            "  hearsay register set leader web-1",
-            "  hearsay register get leader",
+            "  hearsay register set price 9.90",
+            "  hearsay register get price",
             "",
             "get exits with 1 if the register is empty."
         })
@@ -48,7 +47,7 @@ final class RegisterCommand extends ValueCommand {
     @Option(
             names = "-ttl",
             paramLabel = "TIME",
-            description = "With set: the value is forgotten after this time, as 10m. Default: never.")
+            description = "With set: the value expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
     @Parameters(arity = "0..*", hideParamSyntax = true, paramLabel = "get|set|clear", description = "What to do.")
@@ -107,7 +106,7 @@ final class RegisterCommand extends ValueCommand {
             return 0;
         }
         values.forEach(each -> out.println(cell(each)));
-        err.println("Note: " + values.size() + " values were set without knowing of each other");
+        err.println("Note: " + values.size() + " values were set concurrently");
         return 0;
     }
 }

@@ -42,7 +42,7 @@ import picocli.CommandLine.Spec;
             "Lists the services of the cluster, or the instances of one with the checks that do not pass. watch prints each "
                     + "instance, and a line whenever one changes.",
             "",
-            "The other words change this agent's services. A FILE is a configuration file or folder with services in "
+            "The other subcommands change this agent's services. A FILE is a configuration file or folder with services in "
                     + "Consul's form. maintenance makes a service critical, or without -id the whole member. report sets the "
                     + "status of a TTL check.",
             ""
@@ -170,18 +170,14 @@ final class ServicesCommand extends SharedCommand {
     @Option(names = "-disable", order = 27, description = "With maintenance: ends it.")
     private boolean disableFlag;
 
-    @Option(
-            names = "-reason",
-            order = 28,
-            paramLabel = "TEXT",
-            description = "With maintenance -enable: why, for people.")
+    @Option(names = "-reason", order = 28, paramLabel = "TEXT", description = "With maintenance -enable: the reason.")
     private String reasonFlag = "";
 
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "list|watch|register|deregister|maintenance|report",
-            description = "What to do; list if it is left out.")
+            description = "What to do. Default: list.")
     private final List<String> words = new ArrayList<>();
 
     @Spec

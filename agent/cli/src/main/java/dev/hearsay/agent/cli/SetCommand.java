@@ -51,7 +51,7 @@ final class SetCommand extends ValueCommand {
     @Option(
             names = "-ttl",
             paramLabel = "TIME",
-            description = "With add: the element is forgotten after this time, as 10m. Default: never.")
+            description = "With add: the element expires after this time, such as 10m. Default: never.")
     private String ttlFlag = "";
 
     @Parameters(

@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
         },
         description = {
             "",
-            "Shows what all members share: the facts that each tells of itself, and maps, sets, counters and registers. put and delete "
-                    + "change a fact of this agent's member; it holds as long as the agent runs. watch shows every change "
+            "Shows the shared state: maps, sets, counters, registers, and the facts that each member publishes about itself. put and delete change a fact of this agent, which lasts as long as the agent runs. watch shows every change "
                     + "until Ctrl-C.",
             "",
             "export saves all maps, sets, counters and registers in FILE. import checks FILE and writes its entries again: deleted keys "

@@ -15,11 +15,7 @@ import picocli.CommandLine.Option;
         name = "tags",
         sortOptions = false,
         customSynopsis = "hearsay tags [options]",
-        description = {
-            "",
-            "Changes what the agent's member says about itself to the others. \"hearsay members\" shows the tags of all.",
-            ""
-        },
+        description = {"", "Changes the agent's tags. \"hearsay members\" shows the tags of all.", ""},
         footer = {"", "Examples:", "  hearsay tags -set role=web -set version=1.2", "  hearsay tags -delete maintenance"
         })
 final class TagsCommand extends ClientCommand {

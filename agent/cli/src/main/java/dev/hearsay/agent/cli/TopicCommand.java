@@ -76,7 +76,7 @@ final class TopicCommand extends ValueCommand {
             arity = "0..*",
             hideParamSyntax = true,
             paramLabel = "follow|publish|subscribers",
-            description = "What to do; follow if it is left out.")
+            description = "What to do. Default: follow.")
     private final List<String> words = new ArrayList<>();
 
     private byte[] payload = {};

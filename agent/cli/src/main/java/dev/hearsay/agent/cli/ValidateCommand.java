@@ -17,19 +17,18 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay validate [options] PATH...",
         description = {
             "",
-            "Checks configuration files as an agent on this machine would read them, and starts nothing. A folder stands for all "
-                    + ".json, .hcl, .yaml and .yml files in it. Names all mistakes that it finds, and then exits with 1.",
+            "Checks configuration files as an agent on this machine would read them, and starts nothing. A folder stands for all .json, .hcl, .yaml and .yml files in it. Reports all mistakes, and exits with 1 if there are any.",
             ""
         },
         footer = {"", "Examples:", "  hearsay validate /etc/hearsay", "  hearsay validate -print-config agent.yaml"})
 final class ValidateCommand extends CliCommand {
-    @Option(names = "-quiet", order = 1, description = "Says nothing if all is well.")
+    @Option(names = "-quiet", order = 1, description = "Prints nothing if the files are valid.")
     private boolean quiet;
 
     @Option(
             names = "-print-config",
             order = 2,
-            description = "Shows what each setting is and where it comes from, secrets hidden.")
+            description = "Prints each setting's value and source, without secrets.")
     private boolean printConfig;
 
     @Parameters(arity = "0..*", hideParamSyntax = true, paramLabel = "PATH", description = "A file or a folder.")

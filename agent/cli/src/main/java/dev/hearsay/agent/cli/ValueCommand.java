@@ -26,10 +26,7 @@ import picocli.CommandLine.Option;
 abstract class ValueCommand extends SharedCommand {
     private static final String STANDARD_INPUT = "-";
 
-    @Option(
-            names = "-base64",
-            order = 11,
-            description = "Values are bytes: takes those of the command line as Base64, and shows them so.")
+    @Option(names = "-base64", order = 11, description = "Reads and prints values as Base64.")
     boolean base64Flag;
 
     @Option(
@@ -109,7 +106,7 @@ abstract class ValueCommand extends SharedCommand {
             out.println(ValueText.base64(value));
         } else if (ValueText.text(value) == null) {
             out.println(ValueText.base64(value));
-            err.println("Note: the value is no text in UTF-8, and shown in Base64");
+            err.println("Note: the value is not UTF-8, and is shown in Base64");
         } else {
             out.write(value);
             out.println();

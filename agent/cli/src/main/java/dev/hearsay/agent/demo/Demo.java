@@ -148,7 +148,7 @@ public final class Demo {
     private void crash(DemoAgent victim) throws InterruptedException, DemoFailure {
         List<DemoAgent> survivors = others(victim);
         screen.line("");
-        screen.line("kill -9 " + victim.pid() + ": " + victim.name() + " is gone without a word.");
+        screen.line("kill -9 " + victim.pid() + ": " + victim.name() + " dies without warning.");
         long began = System.nanoTime();
         victim.kill();
         await(victim.name() + " to be suspected", v -> !about(v, victim, began).isEmpty());

@@ -98,7 +98,7 @@ class OutputTest {
             Process process = builder.start();
             String said = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
             assertEquals(1, process.waitFor(), said);
-            assertTrue(said.contains("has bytes that are no UTF-8"), said);
+            assertTrue(said.contains("is not valid UTF-8"), said);
         }
     }
 

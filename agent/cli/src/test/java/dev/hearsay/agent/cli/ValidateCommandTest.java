@@ -82,7 +82,7 @@ class ValidateCommandTest {
                 A, line 7: invalid value 'loud' for log_level: must be trace, debug, info, warn or err
                 B, line 4, key 'retry_interval': expected: time, in quotes, as "30s"
                 B, line 5, key 'leave_on_terminate': expected: true or false, without quotes
-                B, line 6, key 'leave_on_terminate': it is not well-formed JSON: Unexpected character ('}' (code 125)): was expecting double-quote to start field name; no comma stands behind the last one
+                B, line 6, key 'leave_on_terminate': it is not well-formed JSON: Unexpected character ('}' (code 125)): was expecting double-quote to start field name; remove the trailing comma
                 FOLDER/none.json: there is no such file
                 Tags config not allowed while using tag files: tags (B, line 3) and tags_file (B, line 2) exclude each other
                 """,

@@ -52,7 +52,7 @@ class DemoTest {
                 "n1 asks everybody.",
                 "All 3 have answered: the query is over.",
                 "kill -9",
-                "n2 is gone without a word",
+                "n2 dies without warning",
                 "noticed first",
                 "suspects n2",
                 "All 2 survivors see n2 failed",

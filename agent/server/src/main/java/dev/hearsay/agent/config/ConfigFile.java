@@ -39,7 +39,7 @@ final class ConfigFile {
 
     static final String NO_ALIAS = "an alias (*name) is not understood here: write the value";
 
-    private static final String YAML_OBJECT = "an object, key: value, with a blank behind the colon";
+    private static final String YAML_OBJECT = "an object, key: value, with a space after the colon";
 
     private final Path file;
     private final Format format;
@@ -96,7 +96,7 @@ final class ConfigFile {
             if (first == JsonToken.START_OBJECT) {
                 readObject();
                 if (parser.nextToken() != null) {
-                    mistakes.add(wrong("there is something behind the end of the object"));
+                    mistakes.add(wrong("there is more text after the end of the object"));
                 }
             } else if (first != null || format != Format.YAML) {
                 // A YAML file of nothing but comments says nothing.

@@ -18,7 +18,7 @@ final class JsonAdvice {
         Matcher unexpected = UNEXPECTED.matcher(line);
         String advice = unexpected.find() ? about(unexpected.group(1)) : "";
         if (line.startsWith("Unrecognized token")) {
-            advice = "a text stands in double quotes; true, false and null are in small letters";
+            advice = "a text needs double quotes; true, false and null are lower case";
         } else if (line.startsWith("Illegal unquoted character")) {
             advice = "a text ends on its line, with a double quote";
         }
@@ -29,7 +29,7 @@ final class JsonAdvice {
         return switch (character) {
             case "/", "#" -> "JSON has no comments: leave them out, or write YAML";
             case "'", "\u201C", "\u201D", "\u201E" -> "write straight double quotes";
-            case "}", "]" -> "no comma stands behind the last one";
+            case "}", "]" -> "remove the trailing comma";
             default -> "";
         };
     }

@@ -86,7 +86,7 @@ public enum Setting {
             .raisedToOneSecond("RetryInterval")
             .flag("-retry-interval", "TIME", "How long to wait between attempts of -retry-join; at least 1s.")),
     RETRY_MAX(number("retry_max_attempts", "0", 0, 1_000_000)
-            .flag("-retry-max", "N", "Exits with 1 after so many attempts of -retry-join. 0: no limit.")),
+            .flag("-retry-max", "N", "Exits with 1 after this many attempts of -retry-join. 0: no limit.")),
     JOIN_WAIT(
             time("join_wait", "15s")
                     .zeroCounts()
@@ -108,8 +108,8 @@ public enum Setting {
     MDNS_DISABLE_IPV6(onOff("mdns.disable_ipv6", false).flag("-mdns-disable-ipv6", "Does not use IPv6 for -discover.")),
     TAGS(pairs("tags")
             .reloaded()
-            .flag("-tag", "KEY=VALUE", "Says something about this member to the others. May be repeated.")
-            .key("What this member says about itself to the others.")
+            .flag("-tag", "KEY=VALUE", "Sets a tag, which all members can read. May be repeated.")
+            .key("Tags that describe this member. All members can read them.")
             .example("{role: web, rack: a1}")),
     ROLE(text("role", "")
             .reloaded()
@@ -128,7 +128,7 @@ public enum Setting {
             .flag("-rpc-addr", "HOST:PORT", "Where to listen for commands.")),
     RPC_AUTH(text("rpc_auth", "")
             .secret()
-            .flag("-rpc-auth", "TOKEN", "What commands must present. Default: nothing.")
+            .flag("-rpc-auth", "TOKEN", "The token that commands must present. Default: none.")
             .key("A secret that commands must present. Without one, any local user can send them.")),
     HTTP_ADDR(address("http_addr", "127.0.0.1:7474", 7474)
             .orOff()
@@ -140,14 +140,14 @@ public enum Setting {
             .as(TokenFile::checked)
             .secret()
             .reloaded()
-            .flag("-http-token", "TOKEN", "What HTTP requests must present. Default: nothing.")
+            .flag("-http-token", "TOKEN", "The token that HTTP requests must present. Default: none.")
             .key("A secret of 16 to 1,024 characters that HTTP requests must present.")),
     HTTP_TOKEN_FILE(file("http_token_file")
             .reloaded()
             .flag(
                     "-http-token-file",
                     "FILE",
-                    "Where that token stands, so that nobody reads it in the list of processes. HUP reads it again.")
+                    "A file with that token, which keeps it out of the process list. HUP reads it again.")
             .key("A file that holds this secret, instead of http_token. HUP reads it again.")
             .example("/etc/hearsay/http-token")),
     PROBE_ADDR(text("probe_addr", "off")
@@ -204,7 +204,7 @@ public enum Setting {
     LOG_LEVEL(text("log_level", "info")
             .as(text -> LogLevel.parse(text.equalsIgnoreCase("error") ? "err" : text))
             .reloaded()
-            .flag("-log-level", "LEVEL", "The least level to log: trace, debug, info, warn or err.")),
+            .flag("-log-level", "LEVEL", "The lowest level to log: trace, debug, info, warn or err.")),
     SYSLOG(onOff("enable_syslog", false)
             .flag("-syslog", "Sends the log to syslog, too, through the program 'logger'.")),
     SYSLOG_FACILITY(text("syslog_facility", "LOCAL0").as(Setting::facility).key("The syslog facility of the log.")),
@@ -230,7 +230,7 @@ public enum Setting {
             .flag(
                     "-snapshot",
                     "FILE",
-                    "Remembers members and clocks there, to rejoin at the next start and to hear no event twice.")
+                    "Saves members and Lamport clocks in this file, to rejoin after a restart without repeating events.")
             .example("/var/lib/hearsay/snapshot")),
     REJOIN(onOff("rejoin_after_leave", false).flag("-rejoin", "Rejoins the snapshot's members even after a leave.")),
     BROADCAST_TIMEOUT(time("broadcast_timeout", "5s")
@@ -245,18 +245,15 @@ public enum Setting {
                     "-guards",
                     "N",
                     "How many idle streams to keep to members, so that a killed process is noticed at once.")),
-    DETECTOR(
-            choice("detector", "swim", "swim|heartbeat")
-                    .flag(
-                            "-detector",
-                            "How to find out who has failed: by probing members, or by their heartbeats where they send some.")),
+    DETECTOR(choice("detector", "swim", "swim|heartbeat")
+            .flag("-detector", "The failure detector: probes, or heartbeats between members that both use them.")),
     HEARTBEAT_INTERVAL(time("heartbeat_interval", "1s")
             .rule(HeartbeatConfig.DEFAULTS::withInterval)
             .flag("-heartbeat-interval", "TIME", "With -detector=heartbeat: how often to send one; at most 10m.")),
     HEARTBEAT_FANOUT(number("heartbeat_fanout", "3", 1, 64)
             .key("With detector=heartbeat: to how many members each one goes, 1 to 64.")),
     HEARTBEAT_SUBSET_BYTES(number("heartbeat_subset_bytes", "1200", 1, 60_000)
-            .key("With detector=heartbeat: how much of a packet tells of other members, 1 to 60000.")),
+            .key("With detector=heartbeat: how many bytes of a packet describe other members, 1 to 60000.")),
     HEARTBEAT_TIMEOUT(time("heartbeat_timeout", "")
             .rule(HeartbeatConfig.DEFAULTS::withTimeout)
             .key("With detector=heartbeat: suspects a member after this silence, regardless of phi.")
@@ -270,14 +267,14 @@ public enum Setting {
             .key("With detector=heartbeat: how many recent heartbeats phi is based on, 2 to 1000.")),
     PHI_LEAST_DEVIATION(time("phi_least_deviation", "100ms")
             .rule(HeartbeatConfig.DEFAULTS::withLeastDeviation)
-            .key("With detector=heartbeat: the least standard deviation that phi assumes.")),
+            .key("With detector=heartbeat: the minimum standard deviation that phi assumes.")),
     PHI_ACCEPTABLE_PAUSE(time("phi_acceptable_pause", "3s")
             .rule(HeartbeatConfig.DEFAULTS::withAcceptablePause)
             .key("With detector=heartbeat: a silence to tolerate, such as a garbage collection.")),
     STATE(onOff("state", true)
             .flag("-state", "Takes part in the state that all members share: facts, maps, sets, counters, registers.")),
     STATE_FILE(file("state_file")
-            .flag("-state-file", "FILE", "Keeps shared state there, for the next start.")
+            .flag("-state-file", "FILE", "Saves shared state in this file.")
             .example("/var/lib/hearsay/state")),
     STATE_MODE(choice("state_mode", "push-then-pull", "push-then-pull|push-pull|push|pull")
             .flag("-state-mode", "How changes of shared state spread.")),
@@ -290,19 +287,19 @@ public enum Setting {
             .flag(
                     "-state-rate",
                     "BYTES",
-                    "Most bytes of shared state to send in a second. Default: 8388608; with -profile=wan 1048576.")
+                    "Maximum bytes of shared state to send per second. Default: 8388608; with -profile=wan 1048576.")
             .example("1048576")),
     STATE_MAX_ENTRIES(
             number("state_max_entries", "1000000", 1, Integer.MAX_VALUE)
                     .flag(
                             "-state-max-entries",
                             "N",
-                            "Most entries of shared state, deleted ones included. The default shrinks to one for each KiB of heap.")),
+                            "Maximum entries of shared state, tombstones included. The default shrinks to one for each KiB of heap.")),
     STATE_MAX_BYTES(number("state_max_bytes", "268435456", 1, 1L << 50)
             .flag(
                     "-state-max-bytes",
                     "BYTES",
-                    "Most memory for shared state. The default shrinks to a third of the heap.")),
+                    "Maximum memory for shared state. The default shrinks to a third of the heap.")),
     STATE_MAX_VALUE(number("state_max_value", "65536", 1, StateConfig.MOST_VALUE_BYTES)
             .flag("-state-max-value", "BYTES", "Longest value of shared state; at most 1048576.")),
     STATE_GRACE(time("state_grace", "1h")
@@ -335,9 +332,7 @@ public enum Setting {
             .flag("-label", "NAME", "Talks only to members with the same label. Serf's own agents have none.")
             .example("production")),
     SKIP_INBOUND_LABEL_CHECK(onOff("skip_inbound_label_check", false)
-            .flag(
-                    "-skip-inbound-label-check",
-                    "Accepts what has no label, and only that: for networks that take labels off.")),
+            .flag("-skip-inbound-label-check", "Accepts only unlabelled traffic, for networks that strip labels.")),
     ENABLE_COMPRESSION(onOff("enable_compression", false)
             .flag("-enable-compression", "Compresses what is sent. Compressed input is always read.")),
     DISABLE_COMPRESSION(onOff("", false).flag("-disable-compression", "Does not compress, whatever a file says.")),
@@ -345,8 +340,8 @@ public enum Setting {
             .flag(
                     "-allow-cidr",
                     "NETWORK",
-                    "Lists only members with an address in this network, as 10.0.0.0/8. May be repeated. No firewall.")
-            .key("Lists only members with an address in these networks. No firewall.")
+                    "Lists only members with an address in this network, as 10.0.0.0/8. May be repeated. Does not filter packets.")
+            .key("Lists only members with an address in these networks. Does not filter packets.")
             .example("[192.0.2.0/24]")),
     VALIDATE_NODE_NAMES(onOff("validate_node_names", false)
             .flag(
@@ -358,17 +353,17 @@ public enum Setting {
             .flag(
                     "-drain",
                     "TIME",
-                    "How long to go on after INT or TERM, not ready any more, so that load balancers notice. A second "
+                    "How long to keep serving after INT or TERM while not ready, so that load balancers notice. A second "
                             + "signal ends that.")),
-    RESTART_TIME(time("restart_time", "1m")
-            .zeroCounts()
-            .rule(time -> time.toSeconds() <= Trailer.MAX_RESTART_SECONDS, "must be at most 1h")
-            .reloaded()
-            .flag(
-                    "-restart-time",
-                    "TIME",
-                    "How long the others wait for this agent to come back, when it stops without leaving, before they "
-                            + "call it failed. At most 1h; 0: they do at once.")),
+    RESTART_TIME(
+            time("restart_time", "1m")
+                    .zeroCounts()
+                    .rule(time -> time.toSeconds() <= Trailer.MAX_RESTART_SECONDS, "must be at most 1h")
+                    .reloaded()
+                    .flag(
+                            "-restart-time",
+                            "TIME",
+                            "How long the others wait before declaring this agent failed when it stops without leaving. At most 1h; 0: no wait.")),
     LEAVE_ON_TERMINATE(onOff("leave_on_terminate", false)
             .reloaded()
             .flag("-leave-on-terminate", "Leaves the cluster on TERM, too, before it stops.")),
@@ -376,7 +371,7 @@ public enum Setting {
             onOff("skip_leave_on_interrupt", false).reloaded().key("Stops on INT without leaving the cluster.")),
     DISABLE_NAME_RESOLUTION(onOff("disable_name_resolution", false)
             .reloaded()
-            .key("Goes on when most members say that its name is another process's.")),
+            .key("Keeps running when most members say that its name belongs to another process.")),
     DISABLE_COORDINATES(onOff("disable_coordinates", false)
             .key("Keeps no network coordinates: nobody can estimate round trips to it.")),
     USER_EVENT_SIZE_LIMIT(number("user_event_size_limit", "512", 1, SerfConfig.MAX_USER_EVENT_BYTES)
@@ -396,11 +391,11 @@ public enum Setting {
             .example("72h")),
     STATSITE_ADDR(text("statsite_addr", "")
             .as(Setting::remote)
-            .key("A statsite that gets figures every 10 s, by TCP.")
+            .key("A statsite that receives metrics every 10 s, by TCP.")
             .example("192.0.2.20:8125")),
     STATSD_ADDR(text("statsd_addr", "")
             .as(Setting::remote)
-            .key("A statsd that gets figures every 10 s, by UDP.")
+            .key("A statsd that receives metrics every 10 s, by UDP.")
             .example("192.0.2.20:8125")),
     MSGPACK_USE_NEW_TIME_FORMAT(onOff("msgpackusenewtimeformat", false).key("Does nothing; Serf has it.")),
     STOP_WITH_PARENT(onOff("", false).flag("-stop-with-parent", ""));

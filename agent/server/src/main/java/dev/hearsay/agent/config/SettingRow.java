@@ -77,7 +77,7 @@ final class SettingRow {
             try {
                 return Path.of(text);
             } catch (InvalidPathException e) {
-                throw new IllegalArgumentException("is no name of a file: " + e.getReason(), e);
+                throw new IllegalArgumentException("is not a valid file name: " + e.getReason(), e);
             }
         });
     }

@@ -58,7 +58,7 @@ public final class MovingDiscovery implements AutoCloseable {
         try {
             running = starter.start(now);
         } catch (IOException e) {
-            LOG.warn("Nobody is discovered any more: {}", e.getMessage());
+            LOG.warn("Discovery has stopped: {}", e.getMessage());
         }
     }
 

@@ -92,13 +92,13 @@ public final class StateClient {
         return write("fact-delete", map("Key", key));
     }
 
-    /** Gives a key of a map a value; zero for no end of it. */
+    /** Writes a key of a map; zero for no end of it. */
     public Written put(String name, String key, byte[] value, Duration timeToLive) throws IOException, RpcException {
         return write(
                 "map-put", map("Collection", name, "Key", key, "Value", value, "TimeToLive", timeToLive.toNanos()));
     }
 
-    /** Takes a key out of a map. */
+    /** Deletes a key of a map. */
     public Written delete(String name, String key) throws IOException, RpcException {
         return write("map-delete", map("Collection", name, "Key", key));
     }
@@ -108,7 +108,7 @@ public final class StateClient {
         return write("set-add", map("Collection", name, "Key", element, "TimeToLive", timeToLive.toNanos()));
     }
 
-    /** Takes an element out of a set. */
+    /** Removes an element from a set. */
     public Written remove(String name, byte[] element) throws IOException, RpcException {
         return write("set-remove", map("Collection", name, "Key", element));
     }

@@ -67,7 +67,7 @@ class HttpServerTest {
     @Test
     void healthIs503WhileTheAgentIsNotReadyAndIfOnlyLivenessIsAskedFor200() throws Exception {
         assertEquals(200, site.get("/v1/health").status());
-        site.host.notReady = "the agent is ending";
+        site.host.notReady = "the agent is shutting down";
         Answer answer = site.get("/v1/health");
         assertEquals(503, answer.status());
         assertTrue(answer.json().get("live").asBoolean());

@@ -28,7 +28,7 @@ abstract class ScenarioTask extends SimTask {
             names = "-seed",
             order = 1,
             paramLabel = "N",
-            description = "Of everything random. Default: the scenario's own, or 1.")
+            description = "The random seed. Default: the scenario's own, or 1.")
     String seed = "";
 
     @Option(
@@ -36,7 +36,7 @@ abstract class ScenarioTask extends SimTask {
             order = 2,
             paramLabel = "PATH=VALUE",
             description =
-                    "Puts another value into the scenario, as network.loss=5%% or faults.0.at=90s. May be repeated.")
+                    "Overrides a value of the scenario, such as network.loss=5%% or faults.0.at=90s. May be repeated.")
     private final List<String> variations = new ArrayList<>();
 
     @Option(names = "-members", order = 3, paramLabel = "N", description = "Short for -set cluster.members=N.")
@@ -49,7 +49,7 @@ abstract class ScenarioTask extends SimTask {
             names = "-watch",
             order = 5,
             paramLabel = "NAME",
-            description = "Whose story the result tells, as n7. Short for -set cluster.watch=NAME.")
+            description = "The member whose history the report shows, such as n7. Short for -set cluster.watch=NAME.")
     private String watch = "";
 
     @Parameters(

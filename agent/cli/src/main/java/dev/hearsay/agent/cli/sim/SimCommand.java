@@ -15,18 +15,17 @@ import picocli.CommandLine.Command;
 public final class SimCommand extends CliCommand {
     /** All commands, in the order of the help. */
     private static final List<Entry> COMMANDS = List.of(
-            new Entry("run", "Runs a scenario, and says what came of it", SimRunCommand::new),
-            new Entry("replay", "Runs it again, and shows what each member heard and did", SimReplayCommand::new),
+            new Entry("run", "Runs a scenario, and reports the result", SimRunCommand::new),
+            new Entry("replay", "Repeats a run, and prints what each member received and did", SimReplayCommand::new),
             new Entry("sweep", "Runs it with many seeds at every point of a grid, on all cores", SimSweepCommand::new),
-            new Entry("merge", "Puts the shards of a sweep together", SimMergeCommand::new),
-            new Entry("compare", "Says what changed between two results, and how sure that is", SimCompareCommand::new),
-            new Entry("fuzz", "Runs random scenarios, and makes small what goes wrong", SimFuzzCommand::new),
+            new Entry("merge", "Combines the shards of a sweep", SimMergeCommand::new),
+            new Entry("compare", "Tests whether two results differ significantly", SimCompareCommand::new),
+            new Entry("fuzz", "Runs random scenarios, and shrinks those that fail", SimFuzzCommand::new),
             new Entry("rumor", "Spreads one piece of news among a million members", SimRumorCommand::new),
             new Entry("list", "Lists the scenarios that come with Hearsay", SimListCommand::new),
-            new Entry("show", "Prints one of them, to begin with", SimShowCommand::new),
-            new Entry("metrics", "Lists what is measured, and what can be expected of it", SimMetricsCommand::new),
-            new Entry(
-                    "validate", "Measures again what the papers about gossip have published", SimValidateCommand::new));
+            new Entry("show", "Prints one of them, as a starting point", SimShowCommand::new),
+            new Entry("metrics", "Lists the metrics that a scenario can check", SimMetricsCommand::new),
+            new Entry("validate", "Reproduces published results on gossip", SimValidateCommand::new));
 
     /** A subcommand with its one-line summary. {@code maker} takes the output and the error stream. */
     private record Entry(String name, String does, BiFunction<PrintStream, PrintStream, Callable<Integer>> maker) {}

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay sim compare [options] BEFORE AFTER",
         description = {
             "",
-            "Says what changed from one result to another, for each point and metric, and how sure that is. Runs of the same seed are "
+            "Reports the significant changes between two results, for each point and metric. Runs of the same seed are "
                     + "compared as pairs (Wilcoxon), others as groups (Mann-Whitney); with all tests together (Holm), results that do not "
                     + "differ are called different once in twenty times at most.",
             ""
@@ -37,7 +37,7 @@ import picocli.CommandLine.Parameters;
             "  hearsay sim compare main branch",
             "  hearsay sim compare main branch -metrics=detection-all.p99,bytes -least=5%%",
             "",
-            "Exits with 0 if nothing got worse, 2 if something did, 1 if there is something wrong with the input."
+            "Exits with 0 if nothing got worse, 2 if something did, 1 if the input is invalid."
         })
 final class SimCompareCommand extends SimTask {
     private static final double PERCENT = 100;
@@ -46,8 +46,7 @@ final class SimCompareCommand extends SimTask {
             names = "-least",
             order = 1,
             paramLabel = "SHARE",
-            description =
-                    "A change below this share of the value before is negligible, however sure it is. Default: 2%%.")
+            description = "Ignores changes below this share of the old value, even if significant. Default: 2%%.")
     private String least = "2%";
 
     @Option(

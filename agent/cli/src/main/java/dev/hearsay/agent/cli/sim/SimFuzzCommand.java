@@ -35,8 +35,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Makes random scenarios and runs them: clusters of any kind, with overlapping faults and operators' actions. "
                     + "Workloads check the promises of the library. All invariants are checked after every "
-                    + "input, and in the end all members must agree. What goes wrong is made as small as possible, and kept as a scenario "
-                    + "to run.",
+                    + "input, and in the end all members must agree. A failing scenario is shrunk and saved.",
             ""
         },
         footer = {
@@ -45,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "  hearsay sim fuzz -runs=200",
             "  hearsay sim fuzz -minutes=60 -keep-going -out=findings",
             "",
-            "Exits with 0 if nothing went wrong, 2 if something did, 1 if there is something wrong with the input."
+            "Exits with 0 if nothing went wrong, 2 if something did, 1 if the input is invalid."
         })
 final class SimFuzzCommand extends SimTask {
     /** The limit of {@code -runs}. It also stands for no limit, as no machine gets that far. */
@@ -62,7 +61,7 @@ final class SimFuzzCommand extends SimTask {
             names = "-runs",
             order = 1,
             paramLabel = "N",
-            description = "Most scenarios. Default: 1000, or no limit with -minutes.")
+            description = "Maximum number of scenarios. Default: 1000, or no limit with -minutes.")
     private String runs = "";
 
     @Option(
@@ -76,14 +75,14 @@ final class SimFuzzCommand extends SimTask {
             names = "-seed",
             order = 3,
             paramLabel = "N",
-            description = "Decides all scenarios. Default: another one each time, which is printed.")
+            description = "Determines all scenarios. Default: a random seed, which is printed.")
     private String seed = "";
 
     @Option(
             names = "-members",
             order = 4,
             paramLabel = "N",
-            description = "Most members of a cluster, 2 to 1000. Default: 50.")
+            description = "Maximum size of a cluster, 2 to 1000. Default: 50.")
     private String members = "50";
 
     @Option(
@@ -103,14 +102,14 @@ final class SimFuzzCommand extends SimTask {
             names = "-reduce",
             order = 7,
             paramLabel = "TIME",
-            description = "How long each failure may be made smaller; 0: not at all. Default: 2m.")
+            description = "How long to shrink each failure; 0: not at all. Default: 2m.")
     private String reduce = "2m";
 
     @Option(
             names = "-out",
             order = 8,
             paramLabel = "DIR",
-            description = "Where failures are kept, made when the first comes. Default: findings.")
+            description = "Folder for failures, created at the first one. Default: findings.")
     private String folder = "findings";
 
     @Option(

@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay sim merge [options] DIR...",
         description = {
             "",
-            "Puts together what the shards of a sweep did (hearsay sim sweep -shard=I/N): the files are then the same, byte for byte, as if "
-                    + "one machine had done all. Refuses what is not of one sweep.",
+            "Combines the shards of a sweep (hearsay sim sweep -shard=I/N): the files are then the same, byte for byte, as if "
+                    + "one machine had done all. Refuses shards of different sweeps.",
             ""
         },
         footer = {
@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  hearsay sim merge sweep",
             "  hearsay sim merge from-a from-b/runs-1-of-2.jsonl -out=all",
             "",
-            "Exits with 0, 2 if some runs did not come out as expected, 1 if runs are missing or there is something wrong with the input."
+            "Exits with 0, 2 if some runs did not come out as expected, 1 if runs are missing or the input is invalid."
         })
 final class SimMergeCommand extends SimTask {
     @Option(
@@ -51,7 +51,7 @@ final class SimMergeCommand extends SimTask {
             names = "-metrics",
             order = 3,
             paramLabel = "NAME,...",
-            description = "What the table shows. Default: what matters most of what was measured.")
+            description = "Metrics for the table. Default: the main ones.")
     private String metrics = "";
 
     @Parameters(

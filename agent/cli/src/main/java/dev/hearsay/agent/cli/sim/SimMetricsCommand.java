@@ -21,8 +21,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay sim metrics [options]",
         description = {
             "",
-            "Lists every figure that a run may have: its name as scenarios and results have it, its unit, which direction is the better "
-                    + "one, and what it means. Behind a dot stands a quantile of a distribution.",
+            "Lists every metric: its name in scenarios and results, its unit, which direction is better, and its meaning. A suffix such as .p99 selects a quantile.",
             ""
         },
         footer = {"", "Examples:", "  hearsay sim metrics | grep event"})

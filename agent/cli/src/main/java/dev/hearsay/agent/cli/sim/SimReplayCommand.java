@@ -41,7 +41,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim replay rack-loss -from=29s -until=32s -node=n3",
             "  hearsay sim replay result/result.json -node=n3 -grep=suspect",
             "",
-            "Exits with 0, 2 if a result's run could not be repeated, 1 if there is something wrong with the input."
+            "Exits with 0, 2 if a result's run could not be repeated, 1 if the input is invalid."
         })
 final class SimReplayCommand extends ScenarioTask {
     private static final String RESULT_END = ".json";

@@ -64,7 +64,7 @@ final class SimRumorCommand extends SimTask {
     @Option(names = "-mail", order = 5, description = "The first member sends to 32 others at once, as in production.")
     private boolean mail;
 
-    @Option(names = "-seed", order = 6, paramLabel = "N", description = "Of everything random. Default: 1.")
+    @Option(names = "-seed", order = 6, paramLabel = "N", description = "The random seed. Default: 1.")
     private String seed = "1";
 
     @Option(names = "-format", order = 7, paramLabel = "text|json", description = "How to print. Default: text.")

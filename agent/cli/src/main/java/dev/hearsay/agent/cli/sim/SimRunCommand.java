@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay sim run [options] SCENARIO",
         description = {
             "",
-            "Runs a scenario in virtual time, and says what was measured and whether it is as the scenario expects. The same scenario "
+            "Runs a scenario in virtual time, and reports its metrics and whether they meet its expectations. The same scenario "
                     + "and seed give the same result on every machine.",
             ""
         },
@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim run mine.yaml -seed=42 -watch=n7",
             "  hearsay sim run gossipsub-eclipse -members=200",
             "",
-            "Exits with 0 if all came out as expected, 2 if not or if an invariant broke, 1 if there is something wrong with the input."
+            "Exits with 0 if all came out as expected, 2 if not or if an invariant broke, 1 if the input is invalid."
         })
 final class SimRunCommand extends ScenarioTask {
     @Option(
@@ -56,11 +56,10 @@ final class SimRunCommand extends ScenarioTask {
     @Option(
             names = "-progress",
             order = 8,
-            description =
-                    "Says every 10 s how far it is, where no bar can be drawn: when the standard error is no terminal.")
+            description = "Prints progress every 10 s if standard error is not a terminal.")
     private boolean progress;
 
-    @Option(names = "-quiet", order = 9, description = "Prints nothing: the exit code tells, and -out keeps.")
+    @Option(names = "-quiet", order = 9, description = "Prints nothing. Use the exit code and -out.")
     private boolean quiet;
 
     SimRunCommand(PrintStream out, PrintStream err) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay sim show NAME",
         description = {
             "",
-            "Prints a scenario that comes with Hearsay: the YAML file, to read or to begin one's own with.",
+            "Prints a scenario that comes with Hearsay: the YAML file, to read or to use as a starting point.",
             ""
         },
         footer = {"", "Examples:", "  hearsay sim show rack-loss > mine.yaml"})

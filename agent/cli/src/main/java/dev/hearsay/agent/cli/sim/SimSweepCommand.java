@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         description = {
             "",
             "Runs a scenario with many seeds at every point of a grid, on all cores, and says what was measured at each. The results do "
-                    + "not depend on how many cores there are. Interrupted with Ctrl-C, or by a machine that stops, it goes on with the same command.",
+                    + "not depend on how many cores there are. After an interruption, the same command resumes it.",
             ""
         },
         footer = {
@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
             "  hearsay sim sweep mine.yaml -vary=config.gossipFanout=2..5 -metrics=event-all.p99,bytes -out=fanout",
             "  hearsay sim sweep mine.yaml -seeds=1000 -shard=0/4 -out=sweep      (and 1/4, 2/4, 3/4 elsewhere; then sim merge)",
             "",
-            "Exits with 0 if all runs came out as expected, 2 if some did not, 1 if there is something wrong with the input."
+            "Exits with 0 if all runs came out as expected, 2 if some did not, 1 if the input is invalid."
         })
 final class SimSweepCommand extends SimTask {
     @Mixin
@@ -43,7 +43,7 @@ final class SimSweepCommand extends SimTask {
             order = 8,
             paramLabel = "local|spark",
             description =
-                    "Who does the runs: this machine, or a Spark cluster, with the spark-submit of SPARK_HOME or PATH. Default: local.")
+                    "Where the runs execute: this machine, or a Spark cluster, with the spark-submit of SPARK_HOME or PATH. Default: local.")
     private String engine = "local";
 
     @Option(

@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay sim validate [options]",
         description = {
             "",
-            "Measures again what the papers about gossip have published, in the simulator, and writes a page of tables: measured "
-                    + "beside published, and why where they differ. With all sections it takes minutes on all cores.",
+            "Reproduces published results on gossip in the simulator, and writes tables of measured and published values, with the reasons for differences. With all sections it takes minutes on all cores.",
             ""
         },
         footer = {
@@ -58,14 +57,14 @@ final class SimValidateCommand extends SimTask {
             description = "Only this section; may be given more than once. An unknown name lists all.")
     private final List<String> names = new ArrayList<>();
 
-    @Option(names = "-seed", order = 4, paramLabel = "N", description = "Of everything random. Default: 1.")
+    @Option(names = "-seed", order = 4, paramLabel = "N", description = "The random seed. Default: 1.")
     private String seed = "" + DEFAULT_SEED;
 
     @Option(
             names = "-threads",
             order = 5,
             paramLabel = "N",
-            description = "How many runs at once, which changes no figure. Default: one for each core.")
+            description = "How many runs at once, which does not affect the results. Default: one for each core.")
     private String threads = "" + Runtime.getRuntime().availableProcessors();
 
     @Option(names = "-summary", order = 6, description = "Writes one table, with a row per published figure.")
@@ -114,7 +113,7 @@ final class SimValidateCommand extends SimTask {
         return sections.isEmpty() ? Validation.sections() : sections;
     }
 
-    /** Returns the command that reproduces the page. It leaves out {@code -threads}, which changes no figure. */
+    /** Returns the command that reproduces the page. It leaves out {@code -threads}, which does not affect the results. */
     private String command(long number) {
         StringBuilder text = new StringBuilder("hearsay sim validate");
         names.forEach(name -> text.append(" --section ").append(name));

@@ -269,7 +269,7 @@ class SimCommandsTest {
         Path bad = folder.resolve("bad.yaml");
         Files.write(bad, new byte[] {(byte) 0xff, 0});
         assertEquals(1, run("run", bad.toString()));
-        assertTrue(said().startsWith("Error: " + bad + " is not UTF-8"), said());
+        assertTrue(said().startsWith("Error: " + bad + " is neither UTF-8"), said());
         Path json = folder.resolve("bad.json");
         Files.writeString(json, "{}");
         err.reset();
@@ -298,7 +298,7 @@ class SimCommandsTest {
                 err.toString(StandardCharsets.UTF_8).startsWith("Error: there is no command 'sim bogus'\nUsage"),
                 said());
         assertEquals(0, run("--help"));
-        assertTrue(out.toString(StandardCharsets.UTF_8).contains("    replay    Runs it again"), said());
+        assertTrue(out.toString(StandardCharsets.UTF_8).contains("    replay    Repeats a run"), said());
     }
 
     private int run(String... args) {

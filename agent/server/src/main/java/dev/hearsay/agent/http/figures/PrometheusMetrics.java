@@ -83,7 +83,7 @@ public final class PrometheusMetrics {
     }
 
     public Route route() {
-        return Route.of(GET, "/metrics", "All figures, in the text format of Prometheus, or as OpenMetrics", this::show)
+        return Route.of(GET, "/metrics", "All metrics, in the text format of Prometheus, or as OpenMetrics", this::show)
                 .answers("text/plain");
     }
 

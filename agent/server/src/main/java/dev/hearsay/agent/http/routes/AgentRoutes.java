@@ -57,7 +57,7 @@ final class AgentRoutes {
             double uptimeSeconds,
 
             @Field("Settings, without secrets") ConfigBody config,
-            @Field("The figures of 'hearsay info', by name") Map<String, String> stats) {}
+            @Field("The metrics of 'hearsay info', by name") Map<String, String> stats) {}
 
     /** The agent's settings, without secrets; see docs/configuration.md. */
     record ConfigBody(
@@ -75,7 +75,7 @@ final class AgentRoutes {
 
     /** The agent's health. */
     record Health(
-            @Field("Whether the node's loop turns, as /livez says")
+            @Field("Whether the node's event loop responds, as /livez says")
             boolean live,
 
             @Field("Whether it is ready, as /readyz says: it has asked its seeds once, and is not about to end")
@@ -134,7 +134,7 @@ final class AgentRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.of(GET, "/v1/agent", "This agent: its member, version, settings and figures", this::agent)
+                Route.of(GET, "/v1/agent", "This agent: its member, version, settings and metrics", this::agent)
                         .answers(200, AgentBody.class),
                 Route.of(GET, "/v1/health", "Whether this agent is live and ready", this::health)
                         .parameter("check", "live or ready: which of the two decides on the status; ready by default")
@@ -146,7 +146,7 @@ final class AgentRoutes {
                 Route.of(POST, "/v1/join", "Joins this agent to others; 502 if none answers", this::join)
                         .takes(JoinBody.class)
                         .answers(200, JoinedBody.class),
-                Route.of(POST, "/v1/leave", "Says goodbye to the cluster and ends the agent", this::leave)
+                Route.of(POST, "/v1/leave", "Leaves the cluster and stops the agent", this::leave)
                         .answers(200, LeftBody.class));
     }
 

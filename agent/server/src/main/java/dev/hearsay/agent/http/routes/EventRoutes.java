@@ -37,7 +37,7 @@ final class EventRoutes {
             @Field("How many bytes the payload has") int payloadBytes) {}
 
     List<Route> routes() {
-        return List.of(Route.of(POST, "/v1/events", "Tells all members that something happened", this::fire)
+        return List.of(Route.of(POST, "/v1/events", "Sends an event to all members", this::fire)
                 .takes(EventBody.class)
                 .answers(202, EventTakenBody.class));
     }

@@ -36,7 +36,7 @@ final class FigureRoutes {
         return List.of(Route.of(
                         GET,
                         "/v1/figures",
-                        "The agent's figures over the last minutes, a sample each second",
+                        "The agent's metrics over the last minutes, a sample each second",
                         this::figures)
                 .parameter("limit", "most samples, 1 to " + FigureSampler.KEPT + "; all by default")
                 .answers(200, FigureList.class));

@@ -48,10 +48,10 @@ final class MapRoutes {
                 Route.of(GET, "/v1/state/maps/{map}/{key}", "The value of a key of a map", this::get)
                         .answers(200, EntryBody.class)
                         .answersRaw(),
-                Route.of(PUT, "/v1/state/maps/{map}/{key}", "Gives a key of a map a value", this::put)
+                Route.of(PUT, "/v1/state/maps/{map}/{key}", "Writes a key of a map", this::put)
                         .takesValue(StateCall.ValueBody.class)
                         .answers(200, WrittenBody.class),
-                Route.of(DELETE, "/v1/state/maps/{map}/{key}", "Takes a key out of a map", this::delete)
+                Route.of(DELETE, "/v1/state/maps/{map}/{key}", "Deletes a key of a map", this::delete)
                         .answers(200, WrittenBody.class));
     }
 

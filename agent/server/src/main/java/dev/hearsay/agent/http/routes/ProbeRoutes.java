@@ -44,7 +44,7 @@ public final class ProbeRoutes {
     /** Returns the two routes. */
     public List<Route> routes() {
         return List.of(
-                Route.of(GET, "/livez", "Whether the node's loop turns", call -> answer(call, notLive()))
+                Route.of(GET, "/livez", "Whether the node's event loop responds", call -> answer(call, notLive()))
                         .open()
                         .answersWhether(Probed.class),
                 Route.of(

@@ -75,7 +75,7 @@ final class SetRoutes {
                 Route.of(
                                 POST,
                                 "/v1/state/sets/{set}/remove",
-                                "Takes an element of any bytes out of a set",
+                                "Removes an element of any bytes from a set",
                                 this::removeAny)
                         .takes(RemoveElement.class)
                         .answers(200, WrittenBody.class),
@@ -88,7 +88,7 @@ final class SetRoutes {
                 Route.of(PUT, "/v1/state/sets/{set}/{element}", "Adds an element to a set", this::put)
                         .parameter("ttl", "for how long, as 10m or 1h30m; no expiry by default")
                         .answers(200, WrittenBody.class),
-                Route.of(DELETE, "/v1/state/sets/{set}/{element}", "Takes an element out of a set", this::delete)
+                Route.of(DELETE, "/v1/state/sets/{set}/{element}", "Removes an element from a set", this::delete)
                         .answers(200, WrittenBody.class));
     }
 

@@ -183,7 +183,7 @@ final class StateCall {
 
     private static Problem absent(StateType type) {
         String what = switch (type) {
-            case FACT -> "this agent tells nothing under that key";
+            case FACT -> "this agent has no fact with that key";
             case MAP -> "the map has no such key";
             case SET -> "the set has no such element";
             case REGISTER -> "the register is empty";

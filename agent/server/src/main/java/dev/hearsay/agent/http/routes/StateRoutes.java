@@ -39,7 +39,7 @@ final class StateRoutes {
     record StateBody(
             @Field("fact, map, set, counter and register") List<TypeBody> types,
 
-            @Field("The figures of shared state, by name; see docs/state.md")
+            @Field("The metrics of shared state, by name; see docs/metrics.md")
             Map<String, String> stats,
 
             @Field("What there may be") StateLimits limits) {}
@@ -111,7 +111,7 @@ final class StateRoutes {
 
     List<Route> routes() {
         return List.of(
-                Route.of(GET, "/v1/state", "What is shared: collections, figures, limits", this::state)
+                Route.of(GET, "/v1/state", "The shared state: collections, metrics, limits", this::state)
                         .parameter("limit", "most collections of each type, 1 to 1000; 100 by default")
                         .answers(200, StateBody.class),
                 Route.of(GET, "/v1/state/quarantine", "The last quarantined entries", this::quarantine)

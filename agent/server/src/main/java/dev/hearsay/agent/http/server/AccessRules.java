@@ -67,7 +67,7 @@ public final class AccessRules {
                 throw new Problem(401, "token_missing", "send the header Authorization: Bearer TOKEN", null);
             }
             response.header("WWW-Authenticate", "Bearer realm=\"hearsay\", error=\"invalid_token\"");
-            throw new Problem(401, "token_wrong", "the token is not the one of this agent", null);
+            throw new Problem(401, "token_wrong", "the token is wrong", null);
         }
         String origin = request.headers().get("Origin");
         if (!request.isRead() && origin != null && !sameOrigin(origin, host)) {

@@ -146,10 +146,10 @@ public final class Dispatcher implements AutoCloseable {
 
     private void admit(RequestHead head) throws Problem {
         if (!HttpMeters.METHODS.contains(head.method().name())) {
-            throw new Problem(501, "no_such_method", "this is no method of HTTP that is known here", null);
+            throw new Problem(501, "no_such_method", "unknown HTTP method", null);
         }
         if (!free.tryAcquire()) {
-            String message = limits.requests() + " requests are under way, which is the most; come back later";
+            String message = limits.requests() + " requests are under way, which is the limit; try again later";
             throw new Problem(503, "too_many_requests", message, null);
         }
         meters.addUnderWay(1);
@@ -168,7 +168,7 @@ public final class Dispatcher implements AutoCloseable {
                 LOG.debug("A client left before its answer was complete", e);
             } else {
                 LOG.error("{} {} failed", head.method(), head.path(), e);
-                refuse(new Problem(500, "internal", "this is a fault of Hearsay; its log says more", null), response);
+                refuse(new Problem(500, "internal", "internal error; see the agent's log", null), response);
             }
         }
         return route.path();

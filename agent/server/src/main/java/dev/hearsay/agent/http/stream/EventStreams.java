@@ -66,7 +66,7 @@ public final class EventStreams {
             throw new Problem(
                     503,
                     "too_many_streams",
-                    limits.streams() + " streams are open, which is the most; come back later",
+                    limits.streams() + " streams are open, which is the limit; try again later",
                     null);
         }
         meters.addStreams(1);

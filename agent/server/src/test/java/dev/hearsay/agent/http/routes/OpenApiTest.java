@@ -143,7 +143,7 @@ class OpenApiTest {
                         keys.at("/keys/0/fingerprint").asText());
                 assertEquals(2, keys.at("/keys/0/primary").asInt());
                 assertFalse(keys.toString().contains(key.toBase64()), "a key is a secret");
-                host.notReady = "the agent is ending";
+                host.notReady = "the agent is shutting down";
                 session.ask(503, "GET", "/v1/health", "");
                 session.ask(400, "POST", "/v1/events", "{\"nam\":1}");
                 streams(server, document, one);

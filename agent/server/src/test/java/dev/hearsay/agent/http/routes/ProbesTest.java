@@ -84,10 +84,10 @@ class ProbesTest {
 
     @Test
     void anAgentThatIsNotReadyIsLiveAndSaysWhyNot() throws Exception {
-        site.host.notReady = "the agent is ending";
+        site.host.notReady = "the agent is shutting down";
         assertEquals(200, ask("/livez", "GET").statusCode());
         assertEquals(503, ask("/readyz", "GET").statusCode());
-        assertEquals("the agent is ending\n", ask("/readyz", "GET").body());
+        assertEquals("the agent is shutting down\n", ask("/readyz", "GET").body());
         assertEquals(503, ask("/readyz", "HEAD").statusCode());
     }
 
