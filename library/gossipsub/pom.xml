@@ -15,6 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <internal.packages>dev.hearsay.gossipsub.net,dev.hearsay.gossipsub.node,dev.hearsay.gossipsub.router,dev.hearsay.gossipsub.wire</internal.packages>
   </properties>
 
   <dependencies>

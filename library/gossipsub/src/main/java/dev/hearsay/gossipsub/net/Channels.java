@@ -8,6 +8,7 @@ import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.node.Reply;
 import dev.hearsay.gossipsub.wire.LocalPeer;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
@@ -32,9 +33,6 @@ final class Channels {
     /** For connecting and the handshake together. */
     static final int HANDSHAKE_SECONDS = 15;
 
-    /** What all peers together make us hold, if the heap is large. Beyond it, the one that holds most is disconnected. */
-    private static final long MAX_HELD_BYTES = 256 << 20;
-
     final LocalPeer local;
     final Host.Events events;
 
@@ -49,15 +47,13 @@ final class Channels {
     private long heldBytes;
     private @Nullable Runnable closing;
 
-    Channels(EventLoop loop, HostSettings settings, LocalPeer local, Host.Events events) {
+    Channels(EventLoop loop, HostSettings settings, long maxHeldBytes, LocalPeer local, Host.Events events) {
         this.loop = loop;
         this.local = local;
         this.events = events;
         self = settings.identity().peerId();
         maxConnections = settings.maxConnections();
-        maxHeldBytes = Math.max(
-                16L * settings.maxMessageBytes(),
-                Math.min(MAX_HELD_BYTES, Runtime.getRuntime().maxMemory() / 4));
+        this.maxHeldBytes = maxHeldBytes;
     }
 
     /** Returns the connection to a peer, if its handshake has ended. */
@@ -78,12 +74,22 @@ final class Channels {
             events.dropped(expected, DropReason.CONNECTION_LIMIT);
             reply.failed("this peer has reached maxConnections, " + maxConnections);
         } else {
-            Multiaddr remote = Multiaddr.of(target);
-            PeerChannel added =
-                    add(new NioSocketChannel(), expected == null ? remote : remote.withPeerId(expected), true);
-            added.await(List.of(reply));
-            added.connect(loop, target);
+            open(target, expected, reply);
         }
+    }
+
+    private void open(InetSocketAddress target, @Nullable PeerId expected, Reply<PeerId> reply) {
+        Channel socket;
+        try {
+            socket = new NioSocketChannel();
+        } catch (ChannelException e) {
+            reply.failed(Sockets.describe(e));
+            return;
+        }
+        Multiaddr remote = Multiaddr.of(target);
+        PeerChannel added = add(socket, expected == null ? remote : remote.withPeerId(expected), true);
+        added.await(List.of(reply));
+        added.connect(loop, target);
     }
 
     /** Takes an inbound socket, or closes it. */

@@ -52,7 +52,14 @@ public final class NettyHost implements Host {
 
     private static final long PING_TIMEOUT_NANOS = SECONDS.toNanos(10);
 
+    /**
+     * What all peers together can make us hold: at most a quarter of the heap, but 16 of the largest messages. Beyond it,
+     * the peer that holds most is disconnected.
+     */
+    private static final long MAX_HELD_BYTES = 256 << 20;
+
     private final HostSettings settings;
+    private final long maxHeldBytes;
     private final Sockets sockets;
     private final List<Multiaddr> addresses;
     private final EventLoop loop;
@@ -64,7 +71,8 @@ public final class NettyHost implements Host {
     private volatile @Nullable Channels started;
 
     @SuppressWarnings("deprecation") // Netty 4.1 lacks the replacement.
-    private NettyHost(HostSettings settings, Sockets sockets) {
+    private NettyHost(HostSettings settings, long maxHeldBytes, Sockets sockets) {
+        this.maxHeldBytes = maxHeldBytes;
         this.settings = settings;
         this.sockets = sockets;
         addresses = (settings.announce().isEmpty() ? sockets.addresses() : settings.announce())
@@ -79,9 +87,14 @@ public final class NettyHost implements Host {
      * @throws dev.hearsay.gossipsub.PeerException if one cannot be bound
      */
     public static Host open(HostSettings settings) {
+        long affordable = Math.min(MAX_HELD_BYTES, Runtime.getRuntime().maxMemory() / 4);
+        return open(settings, Math.max(affordable, 16L * settings.maxMessageBytes()));
+    }
+
+    static NettyHost open(HostSettings settings, long maxHeldBytes) {
         Sockets sockets = Sockets.bind(settings.listen());
         try {
-            return new NettyHost(settings, sockets);
+            return new NettyHost(settings, maxHeldBytes, sockets);
         } catch (RuntimeException e) {
             sockets.close();
             throw e;
@@ -90,7 +103,7 @@ public final class NettyHost implements Host {
 
     @Override
     public void start(Events events) {
-        Channels channels = new Channels(loop, settings, local, events);
+        Channels channels = new Channels(loop, settings, maxHeldBytes, local, events);
         started = channels;
         for (ServerSocketChannel socket : sockets.channels()) {
             Channel server = new NioServerSocketChannel(socket);
@@ -251,7 +264,7 @@ public final class NettyHost implements Host {
         }
     }
 
-    private Channels channels() {
+    Channels channels() {
         return requireNonNull(started, "the host has not been started");
     }
 

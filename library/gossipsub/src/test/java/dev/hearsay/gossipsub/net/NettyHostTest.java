@@ -13,11 +13,11 @@ import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerException;
 import dev.hearsay.gossipsub.PeerId;
-import dev.hearsay.gossipsub.node.Host;
 import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.wire.Recorder;
 import dev.hearsay.gossipsub.wire.Recorder.Outcome;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,11 +41,12 @@ class NettyHostTest {
 
     private final class Side extends Recorder {
         final Identity identity;
-        final Host host;
+        final NettyHost host;
 
         Side(Identity identity, Multiaddr listen) {
             this.identity = identity;
-            host = NettyHost.open(new HostSettings(identity, List.of(listen), List.of(), false, 1 << 20, 10, "test"));
+            host = NettyHost.open(
+                    new HostSettings(identity, List.of(listen), List.of(), false, 1 << 20, 10, "test"), 2 << 20);
             open.add(host::close);
             host.start(this);
         }
@@ -197,6 +198,44 @@ class NettyHostTest {
         }
         assertEquals(a.id().toString(), new Side().dial(a.address()).join());
         assertTrue(Collections.frequency(a.drops, DropReason.HANDSHAKE_FAILED) >= 6);
+    }
+
+    /** The sockets are never connected, and the addresses are only claimed for them. */
+    @Test
+    void oneNetworkGetsOnlyItsShareOfConnections() {
+        Side a = new Side();
+        Outcome<Integer> accepted = a.ask(reply -> {
+            Channels channels = a.host.channels();
+            for (int i = 0; i < Channels.MAX_PER_NETWORK + 2; i++) {
+                channels.accept(new NioSocketChannel(), Multiaddr.parse("/ip6/2001:db8::" + i + "/tcp/1"));
+            }
+            channels.accept(new NioSocketChannel(), Multiaddr.parse("/ip6/2001:db8:0:1::/tcp/1"));
+            reply.done(channels.all().size());
+        });
+
+        assertEquals(String.valueOf(Channels.MAX_PER_NETWORK + 1), accepted.join());
+        assertEquals(Collections.nCopies(2, DropReason.CONNECTION_LIMIT), a.drops);
+    }
+
+    @Test
+    void thePeerThatMakesUsHoldMostIsDisconnected() {
+        Side a = new Side();
+        Side modest = new Side();
+        Side greedy = new Side();
+        a.handler = (body, answer) -> answer.done(Bytes.adopt(new byte[1 << 20]));
+        a.host.execute(() -> a.host.serve("/large"));
+        modest.dial(a.address()).join();
+        greedy.dial(a.address()).join();
+        greedy.host.execute(() -> {
+            for (int i = 0; i < 8; i++) {
+                greedy.host.request(
+                        a.id(), "/large", Bytes.EMPTY, Duration.ofMinutes(1).toNanos(), new Outcome<>());
+            }
+        });
+
+        until(() -> connections(a).size() == 3);
+        assertTrue(connections(a).get(2).contains("took the most memory"), a.log::toString);
+        assertTrue(modest.reaches(a));
     }
 
     @Test
