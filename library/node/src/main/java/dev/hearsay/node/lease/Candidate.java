@@ -48,6 +48,9 @@ final class Candidate {
     /** Keeps a failover within half a second of the votes' expiry. */
     private static final long MAX_PAUSE = 16 * MIN_PAUSE;
 
+    /** A voter whose last answer is so much older than the others' may be gone. */
+    private static final long STALE = 2 * ROUND;
+
     private enum Phase {
         ASKING,
         WAITING,
@@ -87,6 +90,7 @@ final class Candidate {
         long due;
         long pause = MIN_PAUSE;
         boolean freed;
+        boolean hurried;
         Time until;
 
         Request(long id, String name, boolean waits, Time now) {
@@ -154,7 +158,7 @@ final class Candidate {
             long patience = voters.names().stream()
                     .filter(voter -> !round.votes.containsKey(voter))
                     .map(heard::get)
-                    .mapToLong(last -> last == null ? 0 : 2 * last.roundTrip)
+                    .mapToLong(last -> last == null || now.nanos() - last.at > STALE ? 0 : 2 * last.roundTrip)
                     .max()
                     .orElse(0);
             wake(request, round.sent.nanos() + Math.min(MAX_PAUSE, MIN_PAUSE + patience), out);
@@ -217,9 +221,8 @@ final class Candidate {
                 .mapToLong(each -> each.at - now.nanos())
                 .max()
                 .orElse(0);
-        // What a voter said long before the others is out of date: it may be gone.
         request.token = Tokens.choose(heard.values().stream()
-                .filter(each -> each.at - now.nanos() > latest - 2 * ROUND)
+                .filter(each -> each.at - now.nanos() > latest - STALE)
                 .map(Heard::tokens)
                 .toList());
         request.phase = Phase.ASKING;
@@ -248,8 +251,10 @@ final class Candidate {
         List<Long> waits =
                 votes.stream().map(Vote::waitNanos).filter(wait -> wait > 0).toList();
         boolean blocked = !request.freed && !waits.isEmpty() && votes.size() - waits.size() < voters.majority();
+        boolean hurries = !request.hurried && round.count(Verdict.BAD_TOKEN) > 0;
         endAttempt(request, out);
         request.phase = Phase.WAITING;
+        request.hurried = hurries && !blocked;
         if (!request.waits && blocked && round.count(Verdict.HELD) > 0) {
             requests.remove(request.id);
             out.taken(request.id);
@@ -262,6 +267,9 @@ final class Candidate {
             long wait = waits.stream().reduce(longest, Math::min);
             request.pause = MIN_PAUSE;
             wake(request, now.nanos() + wait + random.delayBelow(MIN_PAUSE), out);
+        } else if (hurries) {
+            // During a pause, contenders would raise the floors that this attempt has just learned.
+            ask(request, now, out);
         } else {
             wake(request, now.nanos() + random.delayBelow(request.pause), out);
             request.pause = Math.min(MAX_PAUSE, 2 * request.pause);
