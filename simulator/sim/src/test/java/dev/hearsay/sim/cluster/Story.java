@@ -4,11 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.lease.Grant;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import dev.hearsay.node.lease.LeaseFrames;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.partition.HandoverCalls;
 import dev.hearsay.node.text.Durations;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Runs the commands of a transcript on whole nodes, over a network with a fixed delay of 1 ms. It reports the frames
@@ -30,6 +34,9 @@ import java.util.function.Function;
  *
  * <pre>
  * nodes 3             starts n0 to n2, and lets them join
+ * nodes 3 voters      the same, and all vote on leases
+ * hold, claim n0      waits for the one lease, or claim
+ * release n0          closes what it has got
  * run 1s              lets the time pass; with "calls" behind it, frames are not shown
  * subscribe n1 [2]    listens to the one topic, with that much history
  * publish n0 TEXT     publishes to it
@@ -49,6 +56,8 @@ final class Story {
 
     private final List<String> effects = new ArrayList<>();
     private final Map<String, Function<byte[], String>> replies = new HashMap<>();
+    private final Map<String, Grant> grants = new HashMap<>();
+    private final LeaseFrames leaseFrames = new LeaseFrames();
     private SimulatedClusters pool;
     private boolean showsFrames;
 
@@ -56,7 +65,10 @@ final class Story {
     List<String> run(String command) {
         String[] words = command.split(" ");
         switch (words[0]) {
-            case "nodes" -> start(Integer.parseInt(words[1]));
+            case "nodes" -> start(Integer.parseInt(words[1]), words.length > 2);
+            case "hold" -> await(words[1], Leases.of(cluster(words[1])).hold("job"));
+            case "claim" -> await(words[1], Leases.of(cluster(words[1])).claim(List.of("job")));
+            case "release" -> grants.get(words[1]).close();
             case "run" -> {
                 showsFrames = words.length == 2;
                 pool.run(Durations.parse(words[1]));
@@ -81,13 +93,23 @@ final class Story {
         return happened;
     }
 
-    private void start(int nodes) {
+    private void start(int nodes, boolean vote) {
         pool = SimulatedClusters.of(nodes)
+                .voters(IntStream.range(0, vote ? nodes : 0).toArray())
                 .seed(1)
                 .network(Network.fixed(Duration.ofMillis(1)))
                 .start();
         pool.joinAll(Duration.ofMinutes(1));
         pool.tap = this::onChunk;
+    }
+
+    private void await(String node, CompletableFuture<? extends Grant> request) {
+        var unused = request.thenCompose(grant -> {
+                    grants.put(node, grant);
+                    effects.add(node + ": holds it with " + leaseFrames.token(grant.token()));
+                    return grant.ended();
+                })
+                .thenRun(() -> effects.add(node + ": holds it no longer"));
     }
 
     private void subscribe(String node, int history) {
@@ -128,11 +150,15 @@ final class Story {
     private void onChunk(SimNode from, SimNode to, ByteBuffer written) {
         ByteBuffer chunk = written.duplicate();
         if (chunk.get() == FIRST_CHUNK) {
-            boolean topic = chunk.get() == Frame.Kind.TOPIC.ordinal();
+            Frame.Kind kind = Frame.Kind.values()[chunk.get()];
             byte[] body = new byte[chunk.getInt()];
             byte[] head = new byte[chunk.getShort()];
             chunk.get(head).get(body);
-            String text = topic ? TopicFrames.describe(head, body) : call(from.name(), to.name(), head, body);
+            String text = switch (kind) {
+                case TOPIC -> TopicFrames.describe(head, body);
+                case LEASE -> showsFrames ? leaseFrames.describe(body) : null;
+                default -> call(from.name(), to.name(), head, body);
+            };
             if (showsFrames && text != null) {
                 effects.add(from.name() + " > " + to.name() + " " + text);
             }

@@ -1,0 +1,63 @@
+package dev.hearsay.net;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Lease;
+import dev.hearsay.api.lease.Leases;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Jobs that block, which virtual time cannot have. */
+@Tag("slow")
+class LeadOverSocketsTest {
+    /** Blocks until it is interrupted, and then cleans up until the test lets it return. */
+    private static final class Job implements Leases.Job {
+        final CompletableFuture<Lease> began = new CompletableFuture<>();
+        final CompletableFuture<Void> interrupted = new CompletableFuture<>();
+        final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+
+        @Override
+        public void run(Lease lease) {
+            began.complete(lease);
+            try {
+                new CountDownLatch(1).await();
+            } catch (InterruptedException e) {
+                interrupted.complete(null);
+                mayReturn.join();
+            }
+        }
+    }
+
+    @Test
+    void aJobIsInterruptedAndItsLeaseMovesOnlyWhenItHasReturned() throws Exception {
+        Job first = new Job();
+        Job second = new Job();
+        second.mayReturn.complete(null);
+        try (Cluster a = Nodes.builder("a").voters("a").start();
+                Cluster b =
+                        Nodes.builder("b").voters("a").seeds(Nodes.address(a)).start()) {
+            Cluster.Subscription leading = Leases.of(a).lead("job", first);
+            Lease earlier = first.began.get(60, SECONDS);
+            Leases.of(b).lead("job", second);
+
+            leading.close();
+            first.interrupted.get(60, SECONDS);
+            assertFalse(earlier.isHeld());
+            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isEmpty());
+            assertFalse(second.began.isDone());
+
+            first.mayReturn.complete(null);
+            assertTrue(second.began.get(60, SECONDS).token() > earlier.token());
+            b.leave().get(60, SECONDS);
+            assertTrue(second.interrupted.isDone());
+            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isPresent());
+        } finally {
+            first.mayReturn.complete(null);
+        }
+    }
+}

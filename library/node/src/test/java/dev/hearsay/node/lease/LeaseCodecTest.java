@@ -1,0 +1,58 @@
+package dev.hearsay.node.lease;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import dev.hearsay.api.lease.Holder;
+import dev.hearsay.node.lease.LeaseMessage.Held;
+import dev.hearsay.node.lease.LeaseMessage.Verdict;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The bytes of each message. Members of later releases must still read them. */
+class LeaseCodecTest {
+    private static final Held HELD = new Held(1, 2, 3, List.of("a"));
+
+    /** In the bytes, a dot stands for the seven zeros at the start of a small number. */
+    static Stream<Arguments> messages() {
+        Tokens tokens = new Tokens(4, 5);
+        return Stream.of(
+                Arguments.of(new LeaseMessage.Propose(true, 7, "é", 1, 2, 3), "00 01 00000007 0002c3a9 .01 .02 .03"),
+                Arguments.of(new LeaseMessage.Vote(1, 2, Verdict.STARTING, 3, tokens), "01 .01 .02 05 .03 .04 .05"),
+                Arguments.of(new LeaseMessage.Release("a", 1), "02 000161 .01"),
+                Arguments.of(new LeaseMessage.Freed("a"), "03 000161"),
+                Arguments.of(new LeaseMessage.Survey(1, 7, ""), "04 .01 00000007 0000"),
+                Arguments.of(
+                        new LeaseMessage.Report(1, Verdict.AGREED, tokens, List.of(new Holder("a", "b", 2, 1))),
+                        "05 .01 00 .04 .05 0001 000161 000162 .02"),
+                Arguments.of(new LeaseMessage.Ask(1, 2, List.of("a", "b")), "06 .01 .02 0002 000161 000162"),
+                Arguments.of(new LeaseMessage.Answer(1, Verdict.HELD_ELSEWHERE, 2), "07 .01 07 .02"),
+                Arguments.of(HELD, "08 .01 .02 00000003 0001 000161"),
+                Arguments.of(new LeaseMessage.Drop(1), "09 .01"),
+                Arguments.of(new LeaseMessage.Sync(true, List.of(HELD)), "0a 01 0001 .01 .02 00000003 0001 000161"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("messages")
+    void aMessageHasTheseBytesAndIsDroppedIfItIsCut(Object message, String written) {
+        String hex = written.replace(".", "00".repeat(7)).replace(" ", "");
+        byte[] bytes = LeaseCodec.encode((LeaseMessage) message);
+        assertEquals(hex, HexFormat.of().formatHex(bytes));
+        assertEquals(message, LeaseCodec.decode(bytes));
+        assertEquals(message, LeaseCodec.decode(Arrays.copyOf(bytes, bytes.length + 3)), "a later version's fields");
+        for (int length = 0; length < bytes.length; length++) {
+            assertNull(LeaseCodec.decode(Arrays.copyOf(bytes, length)));
+        }
+    }
+
+    @Test
+    void anUnknownTypeIsDropped() {
+        assertNull(LeaseCodec.decode(new byte[] {11, 0, 0}));
+    }
+}
