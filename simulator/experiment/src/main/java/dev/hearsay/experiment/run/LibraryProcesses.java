@@ -20,6 +20,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /** Processes that run the library and the scenario's workloads. They join through their seeds, and leave as applications do. */
 final class LibraryProcesses implements Processes {
@@ -59,6 +60,11 @@ final class LibraryProcesses implements Processes {
                 .seeds(seeds.stream().toArray())
                 .uptimes(machine ->
                         Duration.ofNanos(random.delayBelow(deployment.uptime().toNanos() + 1)));
+        int voters = deployment.workloads().values().stream()
+                .mapToInt(plan -> plan.voters(members.count()))
+                .max()
+                .orElse(0);
+        builder.voters(IntStream.range(0, voters).toArray());
         scenario.network().zones(members).ifPresent(builder::zones);
         this.fixture = (members.start() == Members.Start.TOGETHER ? builder.together() : builder).start();
     }

@@ -54,6 +54,11 @@ public interface WorkloadType {
         default Duration settlingTime(long bytesPerSecond) {
             return Duration.ZERO;
         }
+
+        /** Returns how many of the first machines vote on leases. */
+        default int voters(int machines) {
+            return 0;
+        }
     }
 
     /** A workload's section of a scenario file. Mistakes and unknown keys are reported with their lines. */

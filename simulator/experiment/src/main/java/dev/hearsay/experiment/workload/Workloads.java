@@ -12,7 +12,8 @@ public final class Workloads {
             new TopicsWorkload(),
             new ServicesWorkload(),
             new PartitionsWorkload(),
-            new CacheWorkload());
+            new CacheWorkload(),
+            new LeasesWorkload());
 
     private Workloads() {}
 }
