@@ -20,6 +20,7 @@ import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -29,6 +30,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -112,8 +114,12 @@ public final class Agent {
         out.println("==> Starting Hearsay agent RPC...");
         RpcServer rpc = startRpc(cluster, handlers, gate);
         dnsServer = ListenFailure.orWarning(settings, Setting.DNS_ADDR, "DNS", at -> startDns(at, cluster, gate));
-        HttpHost host =
-                new HttpHost(cluster, settings, lifecycle, gate, current, () -> figures(cluster, handlers, rpc));
+        CompletableFuture<Void> voting =
+                settings.list(Setting.VOTERS).contains(cluster.self().name())
+                        ? Leases.of(cluster).ready()
+                        : CompletableFuture.completedFuture(null);
+        HttpHost host = new HttpHost(
+                cluster, settings, lifecycle, gate, voting, current, () -> figures(cluster, handlers, rpc));
         HttpServers http = HttpServers.start(cluster, host, reloading);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);

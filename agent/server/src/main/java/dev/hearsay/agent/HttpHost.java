@@ -6,6 +6,7 @@ import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * The agent as its HTTP server sees it.
  *
  * @param settings the settings at the start
+ * @param voting completes when the agent can vote on leases, or is no voter
  * @param current the settings in force
  */
 record HttpHost(
@@ -20,6 +22,7 @@ record HttpHost(
         AgentSettings settings,
         Lifecycle lifecycle,
         JoinGate gate,
+        CompletableFuture<Void> voting,
         CurrentSettings current,
         Supplier<Map<String, ?>> counted)
         implements RunningAgent {
@@ -44,7 +47,7 @@ record HttpHost(
         if (lifecycle.ending()) {
             return "the agent is shutting down";
         }
-        return gate.reason();
+        return voting.isDone() ? gate.reason() : "this voter abstains for 5 s after its start";
     }
 
     @Override

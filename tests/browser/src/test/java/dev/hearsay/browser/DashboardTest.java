@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.AgentProcess;
+import dev.hearsay.agent.rpc.LeaseClient;
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.URI;
@@ -223,6 +226,49 @@ class DashboardTest {
 
         browser.type("#partitions-replicas", "0").click("#partitions-submit").says("#partitions-problem", "replicas: ");
         browser.type("#partitions-replicas", "3").click("#partitions-submit").says("#partitions-note", "replicas is 3");
+    }
+
+    @Test
+    void leasesShowTheirHoldersAndWhyThereIsNone() throws Exception {
+        String voters = "-voters=billing-1,billing-2,billing-3";
+        List<RpcClient> clients = new ArrayList<>();
+        try (AgentProcess one = agent("billing-1", 5, voters);
+                AgentProcess two = agent("billing-2", 6, voters, "-join=" + NET + 5)) {
+            live(5, "#/leases");
+            browser.says("#voters [data-key=billing-2]", "ready").says("#voters [data-key=billing-3]", "unreachable");
+            for (String name : List.of("billing", "src/main/", HOSTILE)) {
+                RpcClient client = RpcClient.connect((clients.isEmpty() ? two : one).rpcAddress(), "");
+                LeaseClient lock = new LeaseClient(client);
+                lock.acquire(name, !clients.isEmpty(), false);
+                clients.add(client);
+                new Thread(() -> pollUntilClosed(lock)).start();
+            }
+            browser.says("#held-leases", "billing-2")
+                    .says("#claims", "src/main/")
+                    .says("#claims", "<img");
+            browser.accessible("leases").fits().picture("dashboard-leases");
+            browser.type("#leases-search", "src").says("#page-leases", "None matches");
+
+            two.kill();
+            browser.says("#leases-note", "a lease needs 2 of 3 voters, and 1 can vote");
+            browser.dark(true)
+                    .size(360, 740)
+                    .accessible("leases, on a phone, dark")
+                    .fits();
+            browser.picture("dashboard-leases-phone-dark").dark(false);
+        } finally {
+            clients.forEach(RpcClient::close);
+        }
+    }
+
+    private static void pollUntilClosed(LeaseClient lock) {
+        try {
+            while (lock.poll().state() != LeaseClient.State.LOST) {
+                // The agent holds a name for as long as its client polls.
+            }
+        } catch (IOException | RpcException closed) {
+            // The test is over.
+        }
     }
 
     @Test

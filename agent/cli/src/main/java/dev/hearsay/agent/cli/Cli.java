@@ -143,6 +143,8 @@ public final class Cli {
         return new CommandLine(command)
                 .setPosixClusteredShortOptionsAllowed(false)
                 .setOverwrittenOptionsAllowed(true)
+                // The arguments of another program, such as curl's @file, must reach it unchanged.
+                .setExpandAtFiles(!(command instanceof LockCommand))
                 .setStopAtPositional(command instanceof ClientCommand client && client.takesPayload());
     }
 

@@ -102,6 +102,13 @@ final class CommandList {
         if (is("partitions", "Shows who owns which partitions and keys")) {
             return new PartitionsCommand(out, err);
         }
+        group("To let one member do a job:");
+        if (is("lock", "Runs a command while this member holds a lease or a claim")) {
+            return new LockCommand(out, err);
+        }
+        if (is("leases", "Shows the voters, and who holds leases and claims")) {
+            return new LeasesCommand(out, err);
+        }
         group("To share with them:");
         if (is("state", "Shows what all members share, and changes what this one tells of itself")) {
             return new StateCommand(out, err);

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.handler;
 
+import dev.hearsay.agent.UserLocale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a script by {@code /bin/sh -c}, on the caller's thread.
@@ -69,7 +69,7 @@ final class ScriptRun {
      */
     Ended run(Duration timeout, Duration slowAfter, Runnable slow) throws IOException, InterruptedException {
         ProcessBuilder builder = new ProcessBuilder(List.of("/bin/sh", "-c", script)).redirectErrorStream(true);
-        restoreLocale(builder.environment(), System.getProperty("hearsay.lc_all"));
+        UserLocale.restore(builder.environment());
         try {
             builder.environment().putAll(environment);
         } catch (IllegalArgumentException e) {
@@ -86,20 +86,6 @@ final class ScriptRun {
             return watch(builder.redirectInput(file.toFile()).start(), timeout, slowAfter, slow);
         } finally {
             Files.deleteIfExists(file);
-        }
-    }
-
-    /**
-     * The launcher gives Java a locale with UTF-8 where the user has another. Scripts get the user's.
-     *
-     * @param users the user's {@code LC_ALL}, empty for none; null if the launcher left it alone
-     */
-    static void restoreLocale(Map<String, String> environment, @Nullable String users) {
-        if (users != null) {
-            environment.remove("LC_ALL");
-            if (!users.isEmpty()) {
-                environment.put("LC_ALL", users);
-            }
         }
     }
 

@@ -12,7 +12,9 @@ final class JoinCheck {
     static void apply(RpcCommand command, RpcMap body, RpcServer.Host host) throws RpcException {
         boolean needsCluster = switch (command) {
             case STATE_WRITE -> !BLIND_WRITES.contains(body.text("Operation"));
-            case SERVICES_LIST, SERVICES_WATCH, TOPIC_PUBLISH, TOPIC_SUBSCRIBERS, REQUEST -> true;
+            case SERVICES_LIST, SERVICES_WATCH, TOPIC_PUBLISH, TOPIC_SUBSCRIBERS, REQUEST, LEASES -> true;
+            // A lease is safe at any time. A claim would be granted by an agent that is still alone.
+            case LOCK_ACQUIRE -> body.flag("Claim");
             default -> command.wireName().startsWith("state-");
         };
         String reason = needsCluster ? host.joining(true) : "";

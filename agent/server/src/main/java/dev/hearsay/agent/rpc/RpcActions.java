@@ -3,11 +3,14 @@ package dev.hearsay.agent.rpc;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.agent.Causes;
+import dev.hearsay.agent.http.json.Json;
+import dev.hearsay.agent.http.json.LeasesBody;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryRequest;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.node.runtime.Figures;
@@ -77,6 +80,7 @@ final class RpcActions {
             case REQUEST -> done(new RpcMessages(cluster).request(body));
             case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
+            case LEASES -> done(leases());
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));
             case SERVICES_WRITE -> done(new RpcServices(cluster.services()).write(body));
             case INSTALL_KEY, USE_KEY, REMOVE_KEY, LIST_KEYS -> new RpcKeys(cluster.keys()).perform(command, body);
@@ -191,6 +195,11 @@ final class RpcActions {
                         "Vec", at.vector()))
                 .orElseGet(() -> map("Adjustment", 0.0, "Error", 0.0, "Height", 0.0, "Vec", null));
         return map("Coord", shown, "Ok", known.isPresent());
+    }
+
+    private Map<String, @Nullable Object> leases() throws RpcException {
+        Leases leases = Leases.of(cluster);
+        return map("JSON", Json.bytes(LeasesBody.of(await(leases.status()), leases.claims())));
     }
 
     private Map<String, @Nullable Object> stats() {

@@ -315,7 +315,7 @@ public final class RpcClient implements AutoCloseable {
         return header.number("Seq") == wanted;
     }
 
-    private long send(RpcCommand command, Map<String, @Nullable Object> body) throws IOException {
+    synchronized long send(RpcCommand command, Map<String, @Nullable Object> body) throws IOException {
         long number = seq++;
         Map<String, @Nullable Object> header = map("Command", command.wireName(), "Seq", number);
         RpcEncoder.write(socket.getOutputStream(), header, command.hasRequestBody() ? body : null);

@@ -43,6 +43,10 @@ enum RpcCommand {
     TOPIC_PUBLISH("topic-publish", true, false),
     TOPIC_FOLLOW("topic-follow", true, false),
     TOPIC_SUBSCRIBERS("topic-subscribers", true, true),
+    LOCK_ACQUIRE("lock-acquire", true, false),
+    LOCK_POLL("lock-poll", false, true),
+    LOCK_RELEASE("lock-release", false, false),
+    LEASES("leases", false, true),
     SERVICES_LIST("services-list", true, true),
     SERVICES_WRITE("services-write", true, false),
     SERVICES_WATCH("services-watch", true, false);

@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.text.HostPort;
 import java.io.EOFException;
@@ -37,6 +38,7 @@ final class RpcSession {
     private final RpcServer.Context context;
     private final RpcSubscriptions subscriptions;
     private final RpcActions actions;
+    private @Nullable RpcLock lock;
     private boolean greeted;
     private boolean trusted;
 
@@ -66,6 +68,9 @@ final class RpcSession {
             LOG.debug("Client {} is gone: {}", peer(), e.getMessage());
         } finally {
             subscriptions.close();
+            if (lock != null) {
+                lock.close();
+            }
             close();
         }
     }
@@ -142,6 +147,7 @@ final class RpcSession {
             case STATE_WATCH -> begin(subscriptions.watchState(seq, body), seq);
             case SERVICES_WATCH -> subscriptions.watchServices(seq, body);
             case TOPIC_FOLLOW -> subscriptions.followTopic(seq, body);
+            case LOCK_ACQUIRE, LOCK_POLL, LOCK_RELEASE -> reply(seq, "", lock(command, body));
             case STOP -> {
                 subscriptions.stop(body.number("Stop"));
                 reply(seq, "", null);
@@ -164,6 +170,23 @@ final class RpcSession {
                 reply(seq, result.error(), command.hasReplyBody() ? result.body() : null);
             }
         }
+    }
+
+    private @Nullable Map<String, @Nullable Object> lock(RpcCommand command, RpcMap body)
+            throws RpcException, IOException {
+        if (command == RpcCommand.LOCK_ACQUIRE && lock == null) {
+            lock = RpcLock.acquire(Leases.of(context.cluster()), body);
+            socket.setSoTimeout(RpcLock.SILENCE_MILLIS);
+        } else if (command == RpcCommand.LOCK_ACQUIRE || lock == null) {
+            throw new RpcException("A connection has one lock at a time, which begins with lock-acquire");
+        } else if (command == RpcCommand.LOCK_POLL) {
+            return lock.poll();
+        } else {
+            lock.release();
+            lock = null;
+            socket.setSoTimeout(0);
+        }
+        return null;
     }
 
     private RpcMap nextPart(RpcDecoder decoder) throws IOException {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.UserLocale;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -42,11 +43,11 @@ class ScriptRunTest {
     @Test
     void aScriptHasTheUsersLocaleAndNotTheLaunchers() {
         Map<String, String> environment = new HashMap<>(Map.of("LC_ALL", "C.UTF-8"));
-        ScriptRun.restoreLocale(environment, null);
+        UserLocale.restore(environment, null);
         assertEquals(Map.of("LC_ALL", "C.UTF-8"), environment, "the launcher has changed nothing");
-        ScriptRun.restoreLocale(environment, "de_DE");
+        UserLocale.restore(environment, "de_DE");
         assertEquals(Map.of("LC_ALL", "de_DE"), environment);
-        ScriptRun.restoreLocale(environment, "");
+        UserLocale.restore(environment, "");
         assertEquals(Map.of(), environment);
     }
 

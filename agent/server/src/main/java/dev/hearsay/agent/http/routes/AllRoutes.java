@@ -28,6 +28,7 @@ public final class AllRoutes {
         routes.addAll(new SetRoutes(context.cluster()).routes());
         routes.addAll(new CounterRoutes(context.cluster()).routes());
         routes.addAll(new PartitionRoutes(context.cluster()).routes());
+        routes.addAll(new LeaseRoutes(context.cluster()).routes());
         routes.addAll(new ServiceRoutes(context.cluster(), context.agent()).routes());
         routes.addAll(new RegistrationRoutes(context.cluster()).routes());
         routes.addAll(new AssistantRoutes(context).routes());

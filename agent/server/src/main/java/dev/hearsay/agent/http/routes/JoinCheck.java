@@ -11,7 +11,7 @@ public final class JoinCheck {
     /** Reads, and the writes whose effect or answer depends on what the agent knows. Matches method and path. */
     private static final Pattern NEEDS_CLUSTER = Pattern.compile(String.join(
             "|",
-            "GET /v1/(members|partitions|services|instances|coordinates|rtt|keys)(/.*)?",
+            "GET /v1/(members|partitions|leases|services|instances|coordinates|rtt|keys)(/.*)?",
             "GET /v1/state(?!/quarantine).*",
             "DELETE /v1/state/(maps|sets)/.*",
             "POST /v1/state/sets/.*/remove",

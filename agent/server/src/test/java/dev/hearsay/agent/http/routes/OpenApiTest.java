@@ -119,6 +119,7 @@ class OpenApiTest {
                 session.ask(200, "GET", "/v1/members/two", "");
                 session.ask(404, "GET", "/v1/members/three", "");
                 session.ask(200, "GET", "/v1/partitions?count=8&replicas=3&key=a&detailed=true", "");
+                session.ask(200, "GET", "/v1/leases", "");
                 past(session);
                 session.ask(200, "POST", "/v1/members/two/force-leave", "{}");
                 session.ask(202, "POST", "/v1/events", "{\"name\":\"deploy\",\"payload\":\"v2\"}");

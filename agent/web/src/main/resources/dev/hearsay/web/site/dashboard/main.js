@@ -11,6 +11,7 @@ import { emptyState, takeEvent } from "./store.js";
 import { connectionStrip } from "./strip.js";
 import { eventsView } from "./views/events.js";
 import { figuresView } from "./views/figures.js";
+import { leasesView } from "./views/leases.js";
 import { memberView } from "./views/member.js";
 import { membersView } from "./views/members.js";
 import { partitionsView } from "./views/partitions.js";
@@ -49,6 +50,7 @@ const views = {
   services: servicesView(app),
   partitions: partitionsView(app),
   tasks: tasksView(app),
+  leases: leasesView(app),
   events: eventsView(app),
   query: queryView(app),
   state: stateView(app),

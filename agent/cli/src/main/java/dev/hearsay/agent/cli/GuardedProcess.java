@@ -1,0 +1,195 @@
+package dev.hearsay.agent.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import dev.hearsay.agent.UserLocale;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A command that must not outlive a deadline, with all its children.
+ *
+ * <p>The command stays in the caller's process group, so that it can use the terminal. Its children are found in two
+ * ways: as descendants, and on Linux by a variable that they inherit, which also finds those whose parent has exited.
+ *
+ * <p>This JVM may itself be killed or stopped. So a watchdog in a shell kills the command when its input ends, or stays
+ * silent for longer than the last line allowed.
+ */
+final class GuardedProcess implements AutoCloseable {
+    private static final String MARK = "HEARSAY_LOCK_ID";
+
+    /** Each line has whole seconds, which old shells need, and the known processes. */
+    private static final String WATCHDOG = """
+            trap '' HUP INT QUIT TERM TSTP
+            seconds=3
+            while read -r -t "$seconds" next known; do
+                [ "$next" = done ] && exit
+                seconds=$next pids=$known
+            done
+            for round in 1 2 3; do
+                marked=$(grep -lsF "$1" /proc/[0-9]*/environ | cut -d/ -f3)
+                kill -KILL $pids $marked
+                pids=
+            done
+            """;
+
+    /** Listing the descendants reads all of the machine's processes. */
+    private static final long LOOK_EVERY_NANOS = 250_000_000;
+
+    private final long token;
+    private final String id;
+    private final Set<ProcessHandle> family = new LinkedHashSet<>();
+    private final @Nullable Process watchdog;
+    private @Nullable Process process;
+    private long lookedAt = System.nanoTime() - LOOK_EVERY_NANOS;
+    private boolean signalled;
+
+    GuardedProcess(long token, PrintStream err) {
+        this.token = token;
+        this.id = token + "-" + ProcessHandle.current().pid() + ".";
+        this.watchdog = startWatchdog(id, err);
+    }
+
+    private static @Nullable Process startWatchdog(String id, PrintStream err) {
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", WATCHDOG, "hearsay-lock-watchdog", MARK + "=" + id)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        // An outer lock must not kill this watchdog before it has done its work.
+        builder.environment().keySet().retainAll(List.of("PATH"));
+        try {
+            return builder.start();
+        } catch (IOException e) {
+            err.println("Warning: there is no bash, so the command will run on if this process is killed or stopped");
+            return null;
+        }
+    }
+
+    synchronized void start(List<String> command) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        UserLocale.restore(builder.environment());
+        builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
+        builder.environment().put(MARK, id);
+        process = builder.start();
+        family.add(process.toHandle());
+        if (signalled) {
+            process.destroy();
+        }
+    }
+
+    /** Passes a request to stop on to the command: the first as TERM, a further one as KILL. Any thread. */
+    synchronized void passSignal() {
+        if (process != null && signalled) {
+            process.destroyForcibly();
+        } else if (process != null) {
+            process.destroy();
+        }
+        signalled = true;
+    }
+
+    boolean isAlive() {
+        return process != null && process.isAlive();
+    }
+
+    /** Lets the command run for this much longer, unless the call is repeated. It must be at least a second. */
+    void allow(long nanos) {
+        long now = System.nanoTime();
+        if (now - lookedAt >= LOOK_EVERY_NANOS) {
+            lookedAt = now;
+            findDescendants();
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos - (System.nanoTime() - now));
+            if (seconds > 0) {
+                tell(seconds + " "
+                        + family.stream().map(each -> "" + each.pid()).collect(Collectors.joining(" ")));
+            }
+        }
+    }
+
+    /** Waits for the command to exit, at most so long. */
+    void await(long millis) throws IOException {
+        try {
+            if (process != null) {
+                process.waitFor(millis, TimeUnit.MILLISECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
+    }
+
+    /** Ends what still runs, with TERM and after the grace with KILL, and returns the command's exit code. */
+    int end(long graceNanos) throws IOException {
+        long killAt = System.nanoTime() + graceNanos;
+        findAll();
+        family.forEach(ProcessHandle::destroy);
+        while (family.stream().anyMatch(GuardedProcess::runs) && System.nanoTime() - killAt < 0) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        // Again, because one of them may have started another meanwhile.
+        for (int round = 0; round < 3 && !family.isEmpty(); round++) {
+            findDescendants();
+            family.forEach(ProcessHandle::destroyForcibly);
+            findAll();
+        }
+        await(1000);
+        return process == null || process.isAlive() ? 1 : process.exitValue();
+    }
+
+    private void findDescendants() {
+        family.removeIf(each -> !runs(each));
+        List<ProcessHandle> roots = family.stream()
+                .filter(each -> !each.parent().map(family::contains).orElse(false))
+                .toList();
+        roots.forEach(root -> root.descendants().forEach(family::add));
+    }
+
+    private void findAll() {
+        findDescendants();
+        ProcessHandle.allProcesses()
+                .filter(each -> read(each, "environ").contains(MARK + "=" + id))
+                .forEach(family::add);
+    }
+
+    /** The JDK takes a zombie for alive, and in a container nobody may reap it. */
+    private static boolean runs(ProcessHandle process) {
+        return process.isAlive() && !read(process, "status").contains("\nState:\tZ");
+    }
+
+    private static String read(ProcessHandle process, String file) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid(), file), ISO_8859_1);
+        } catch (IOException goneOrNotLinux) {
+            return "";
+        }
+    }
+
+    private void tell(String line) {
+        try {
+            if (watchdog != null) {
+                watchdog.getOutputStream().write((line + "\n").getBytes(ISO_8859_1));
+                watchdog.getOutputStream().flush();
+            }
+        } catch (IOException gone) {
+            // It has killed the command, or somebody has killed it.
+        }
+    }
+
+    /** Dismisses the watchdog. If the command was not ended, the watchdog kills it. */
+    @Override
+    public void close() throws IOException {
+        if (!isAlive()) {
+            tell("done");
+        }
+        if (watchdog != null && watchdog.isAlive()) {
+            watchdog.getOutputStream().close();
+        }
+    }
+}

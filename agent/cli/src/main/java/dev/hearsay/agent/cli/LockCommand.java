@@ -1,0 +1,228 @@
+package dev.hearsay.agent.cli;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.Signals;
+import dev.hearsay.agent.rpc.LeaseClient;
+import dev.hearsay.agent.rpc.LeaseClient.Poll;
+import dev.hearsay.agent.rpc.LeaseClient.State;
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.agent.rpc.RpcException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * {@code hearsay lock}. One thread talks to the agent, and may hang with it. The main thread only watches the clock, so
+ * the command ends in time whatever the agent does.
+ */
+@Command(
+        name = "lock",
+        sortOptions = false,
+        customSynopsis = "hearsay lock [options] NAME -- COMMAND...",
+        description = {
+            "",
+            "Waits for the lease NAME, and runs the command while the agent holds it. A lease never has two holders. It "
+                    + "needs agents with -voters.",
+            "",
+            "The command gets the fencing token in HEARSAY_LEASE_TOKEN. If the lease cannot be renewed or the agent "
+                    + "hangs, the command and its children get TERM, and a second later KILL, before anybody else can "
+                    + "have the lease. Children that outlive the command are ended in the same way.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  hearsay lock scheduler -- ./scheduler --port 8080",
+            "  hearsay lock -try backup -- sh -c 'pg_dump shop > shop-$HEARSAY_LEASE_TOKEN.sql'",
+            "",
+            "Exits with the command's code, or with 75 if -try or -timeout gave up, 76 if the lease was lost, 127 if the "
+                    + "command cannot start, and 1 for other errors."
+        })
+final class LockCommand extends ClientCommand {
+    /** {@code EX_TEMPFAIL} of sysexits.h. */
+    private static final int NOT_ACQUIRED = 75;
+
+    private static final int LOST = 76;
+    private static final int CANNOT_START = 127;
+
+    /** Between TERM and KILL. */
+    private static final long GRACE_NANOS = 1_000_000_000;
+
+    /** Between KILL and the lease's end, for a busy machine. */
+    private static final long MARGIN_NANOS = 500_000_000;
+
+    private static final long TICK_MILLIS = 50;
+
+    /** How long a wait lasts before the command says why. */
+    private static final long EXPLAIN_AFTER_NANOS = 2_000_000_000;
+
+    @Option(
+            names = "-claim",
+            description = "Takes a claim instead, which needs no voters, but has a holder on each side of a split.")
+    private boolean claimFlag;
+
+    @Option(names = "-try", description = "Gives up if the name has a holder.")
+    private boolean tryFlag;
+
+    @Option(names = "-timeout", paramLabel = "TIME", description = "Gives up after this time. Default: never.")
+    private String timeoutFlag = "";
+
+    @Parameters(
+            arity = "0..*",
+            hideParamSyntax = true,
+            paramLabel = "NAME -- COMMAND...",
+            description = "The name, and a program with its arguments. No shell reads them.")
+    private final List<String> words = new ArrayList<>();
+
+    private long timeoutNanos = Long.MAX_VALUE;
+
+    private final CompletableFuture<Void> decided = new CompletableFuture<>();
+    private volatile @Nullable Promise promise;
+    private volatile @Nullable String problem;
+    private volatile boolean taken;
+    private volatile String whyWaiting = "";
+
+    /** Until when the agent holds the name. The monotonic clock may stop while the machine sleeps. */
+    private record Promise(long token, long untilNanos, long untilMillis) {
+        long nanosLeft() {
+            return Math.min(untilNanos - System.nanoTime(), (untilMillis - System.currentTimeMillis()) * 1_000_000);
+        }
+    }
+
+    LockCommand(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    void check() throws UsageException {
+        if (words.size() < 2) {
+            throw new UsageException("give a name and a command, as in: lock backup -- ./backup.sh");
+        }
+        if (!timeoutFlag.isEmpty()) {
+            timeoutNanos = TimeUnit.NANOSECONDS.convert(FlagValues.duration("-timeout", timeoutFlag));
+        }
+    }
+
+    @Override
+    String doing() {
+        return "taking " + what();
+    }
+
+    private String what() {
+        return "the " + (claimFlag ? "claim" : "lease") + " '" + PlainText.line(words.get(0)) + "'";
+    }
+
+    @Override
+    int run(RpcClient agent) throws IOException {
+        LeaseClient leases = new LeaseClient(agent);
+        DaemonThreads.named("lock").newThread(() -> follow(leases)).start();
+        decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS).join();
+        Promise granted = promise;
+        if (granted == null && problem != null) {
+            throw new IOException(problem);
+        } else if (granted == null) {
+            err.println(
+                    taken
+                            ? "Not running the command: " + what() + " has a holder"
+                            : "Not running the command: " + what() + " was not granted within " + timeoutFlag
+                                    + whyWaiting);
+            return NOT_ACQUIRED;
+        }
+        try {
+            return supervise(granted);
+        } finally {
+            try {
+                leases.release();
+            } catch (IOException gone) {
+                // The lease runs out by itself.
+            }
+        }
+    }
+
+    /** Asks for the name, and keeps the {@link #promise} current. */
+    private void follow(LeaseClient leases) {
+        try {
+            leases.acquire(words.get(0), claimFlag, tryFlag);
+            long began = System.nanoTime();
+            boolean explained = claimFlag || tryFlag;
+            while (!taken && problem == null) {
+                long sentNanos = System.nanoTime();
+                long sentMillis = System.currentTimeMillis();
+                Poll poll = leases.poll();
+                if (poll.state() == State.HELD) {
+                    Duration left = poll.remaining();
+                    promise = new Promise(poll.token(), sentNanos + left.toNanos(), sentMillis + left.toMillis());
+                    decided.complete(null);
+                } else if (poll.state() == State.LOST) {
+                    problem = claimFlag ? "another member holds it, or the agent leaves" : "the agent has lost it";
+                } else if (poll.state() == State.TAKEN) {
+                    taken = true;
+                } else if (!explained && sentNanos - began > EXPLAIN_AFTER_NANOS) {
+                    explained = true;
+                    explain(leases);
+                }
+            }
+        } catch (IOException | RpcException | RuntimeException e) {
+            problem = PlainText.line(String.valueOf(e.getMessage()));
+        }
+        decided.complete(null);
+    }
+
+    /** Waiting for a holder is this command's job. Waiting for voters is worth a line. */
+    private void explain(LeaseClient leases) throws IOException, RpcException {
+        String reason =
+                new ObjectMapper().readTree(leases.list()).path("problem").asText();
+        if (!reason.isEmpty()) {
+            whyWaiting = ": " + PlainText.line(reason);
+            err.println("Waiting for " + what() + whyWaiting);
+        }
+    }
+
+    private int supervise(Promise first) throws IOException {
+        if (!safe()) {
+            err.println("Error: " + what() + " ended before the command could start");
+            return LOST;
+        }
+        try (GuardedProcess process = new GuardedProcess(first.token(), err)) {
+            Signals.listen(signal -> process.passSignal());
+            try {
+                process.start(words.subList(1, words.size()));
+            } catch (IOException e) {
+                err.println("Error: " + PlainText.line(String.valueOf(e.getMessage())));
+                return CANNOT_START;
+            }
+            while (process.isAlive() && safe()) {
+                process.allow(nanosLeft() - MARGIN_NANOS / 2);
+                process.await(TICK_MILLIS);
+            }
+            // If this process was stopped, the watchdog has ended the command.
+            boolean lost = process.isAlive() || nanosLeft() < GRACE_NANOS + MARGIN_NANOS;
+            if (lost) {
+                String why = problem != null ? problem : "it has not been renewed in time";
+                err.println("Error: ending the command, because " + what() + " is not safe any more: " + why);
+            }
+            int code = process.end(Math.min(GRACE_NANOS, nanosLeft() - MARGIN_NANOS));
+            return lost ? LOST : code;
+        }
+    }
+
+    /** Returns whether there is still time to end the command in order. */
+    private boolean safe() {
+        return problem == null && nanosLeft() > GRACE_NANOS + MARGIN_NANOS;
+    }
+
+    private long nanosLeft() {
+        Promise latest = promise;
+        return latest == null ? 0 : latest.nanosLeft();
+    }
+}
