@@ -14,6 +14,7 @@
   <description>Makes a Spring Boot application a member, with discovery and load balancing for Spring Cloud.</description>
 
   <properties>
+    <shedlock.version>7.10.1</shedlock.version>
     <maven.deploy.skip>false</maven.deploy.skip>
     <internal.packages>dev.hearsay.spring.actuator,dev.hearsay.spring.cloud,dev.hearsay.spring.join</internal.packages>
   </properties>
@@ -48,6 +49,24 @@
       <artifactId>spring-cloud-loadbalancer</artifactId>
       <version>4.3.0</version>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>

@@ -21,6 +21,8 @@ encrypt:
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
 # Members to join besides this release's pods.
 seeds: []
+# Who votes on leases: a number for the first pods of this StatefulSet, such as 3, or a list of members' names.
+voters: 0
 # Further settings, as in an agent's configuration file. They go into a ConfigMap, so keep secrets out.
 config: {}
 

@@ -34,6 +34,10 @@
       valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}
     - name: HEARSAY_SEEDS
       value: {{ prepend (.Values.seeds | default list) $name | join "," | quote }}
+    {{- with include "hearsay.voters" . }}
+    - name: HEARSAY_VOTERS
+      value: {{ quote . }}
+    {{- end }}
     - name: HEARSAY_LABEL
       value: {{ tpl .Values.label . | quote }}
     {{- if .Values.encrypt.enabled }}

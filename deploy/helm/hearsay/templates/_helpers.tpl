@@ -8,6 +8,17 @@
 {{- $name }}
 {{- end }}
 
+{{- define "hearsay.voters" -}}
+{{- if kindIs "slice" .Values.voters }}
+{{- join "," .Values.voters }}
+{{- else if int .Values.voters }}
+{{- if or (ne .Values.kind "StatefulSet") (gt (int .Values.voters) (int .Values.replicas)) }}
+{{- fail "a number of voters needs kind=StatefulSet with at least as many replicas: otherwise list the voters' names" }}
+{{- end }}
+{{- range $i := until (int .Values.voters) }}{{ if $i }},{{ end }}{{ include "hearsay.name" $ }}-{{ $i }}{{ end }}
+{{- end }}
+{{- end }}
+
 {{- define "hearsay.selector" -}}
 app.kubernetes.io/name: hearsay
 app.kubernetes.io/instance: {{ quote .Release.Name }}

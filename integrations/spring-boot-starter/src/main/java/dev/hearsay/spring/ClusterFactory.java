@@ -109,6 +109,7 @@ final class ClusterFactory {
                     "hearsay.encrypt", "the key is empty. Remove the property to gossip without encryption");
         }
         apply("hearsay.encrypt", properties.encrypt(), builder::encrypt);
+        apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
         apply("hearsay.state.file", properties.state().file(), file -> builder.stateStore(Path.of(file)));
         properties
                 .tags()

@@ -9,6 +9,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -16,6 +17,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnHearsay
 @EnableConfigurationProperties(HearsayProperties.class)
+@Import(ShedLockConfiguration.class)
 public final class HearsayAutoConfiguration {
     HearsayAutoConfiguration(Environment environment) {
         new UnknownProperties().refuse(environment);
@@ -52,6 +54,11 @@ public final class HearsayAutoConfiguration {
     @Bean
     SeedJoin hearsayJoin(FirstJoin join, PartitionsHandover partitions) {
         return new SeedJoin(join, partitions);
+    }
+
+    @Bean
+    VoterStart hearsayVoter(Cluster cluster, HearsayProperties properties) {
+        return new VoterStart(cluster, properties);
     }
 
     @Bean

@@ -17,6 +17,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param bind Address for gossip over UDP and TCP, as host or host:port. Port 0 picks a free one.
  * @param advertise Address at which other members reach this one, as host or host:port.
  * @param seeds Addresses or DNS names of other members. The node keeps asking them.
+ * @param voters Names of the members that vote on leases, usually three. The same on all members.
+ * @param shedlock Whether ShedLock's locks are leases or claims. Defaults to leases if there are voters.
  * @param tags Tags of the member, at most 512 bytes in all.
  * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
  * @param label Label of the cluster. Members with different labels ignore each other.
@@ -30,6 +32,8 @@ record HearsayProperties(
         @DefaultValue("0.0.0.0:7946") String bind,
         @Nullable String advertise,
         @DefaultValue List<String> seeds,
+        @DefaultValue List<String> voters,
+        @Nullable Locks shedlock,
         @DefaultValue Map<String, String> tags,
         @Nullable String encrypt,
         @Nullable String label,
@@ -42,6 +46,12 @@ record HearsayProperties(
 
         @DefaultValue Store state,
         @DefaultValue Registration registration) {
+
+    /** What ShedLock's locks are. */
+    enum Locks {
+        LEASES,
+        CLAIMS
+    }
 
     /**
      * Where shared state is kept.

@@ -10,6 +10,9 @@ abstract class LifecycleStep implements SmartLifecycle {
     /** Before the web server and message consumers, which may call other services. */
     static final int JOIN = LISTEN + 1;
 
+    /** After the join, which has used up some of the wait. */
+    static final int VOTE = JOIN + 1;
+
     /** Stops after the web server, whose phase is 2048 below the default, and before executors and connection pools. */
     static final int HAND_OVER = DEFAULT_PHASE - 4096;
 

@@ -143,6 +143,19 @@ class ChartTest {
     }
 
     @Test
+    void voters_are_the_first_pods_or_are_named() throws Exception {
+        assertEquals(
+                "true-hearsay-0,true-hearsay-1,true-hearsay-2",
+                variable(template("--set=voters=3,replicas=5"), "HEARSAY_VOTERS"));
+        assertEquals("a,b,c", variable(template("--set=kind=Deployment,voters={a,b,c}"), "HEARSAY_VOTERS"));
+        for (String wrong : List.of("--set=voters=3,kind=Deployment", "--set=voters=5")) {
+            assertTrue(assertThrows(IOException.class, () -> template(wrong))
+                    .getMessage()
+                    .contains("needs kind=StatefulSet with at least as many replicas"));
+        }
+    }
+
+    @Test
     void values_reach_the_agent_as_they_were_written(@TempDir Path folder) throws Exception {
         Manifest manifest = template(ALL_VALUES);
         String config = manifest.all(ConfigMap.class).get(0).getData().get("agent.json");

@@ -1,0 +1,40 @@
+package dev.hearsay.spring;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Leases;
+import java.util.Objects;
+import net.javacrumbs.shedlock.core.LockProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
+
+/** Provides ShedLock's {@link LockProvider} if the application has none, and names voters or asks for it. */
+@Configuration(proxyBeanMethods = false)
+@ConditionalOnClass(LockProvider.class)
+@Conditional(ShedLockConfiguration.Wanted.class)
+final class ShedLockConfiguration {
+    @Bean
+    @ConditionalOnMissingBean
+    LockProvider hearsayLockProvider(Cluster cluster, HearsayProperties properties) {
+        return new HearsayLockProvider(
+                Leases.of(cluster), Objects.requireNonNullElse(properties.shedlock(), HearsayProperties.Locks.LEASES));
+    }
+
+    static final class Wanted implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Binder binder = Binder.get(context.getEnvironment());
+            return !context.getEnvironment().getProperty("hearsay.shedlock", "").isBlank()
+                    || binder.bind("hearsay.voters", Bindable.listOf(String.class))
+                            .map(voters -> !voters.isEmpty())
+                            .orElse(false);
+        }
+    }
+}
