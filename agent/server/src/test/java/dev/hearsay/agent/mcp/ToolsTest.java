@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.mcp.Session.Said;
 import dev.hearsay.api.Codec;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -104,6 +105,21 @@ class ToolsTest {
                 told.stream()
                         .filter(news -> news.at("/lost_tasks/0").asText().equals(other))
                         .count());
+    }
+
+    @Test
+    void aTaskIsNotGivenOutWhileItsResultIsStillOnItsWay() {
+        StateConfig slow = StateConfig.DEFAULTS.with(state -> {
+            state.mode = StateConfig.Mode.PULL;
+            state.exchangeNanos = Duration.ofHours(1).toNanos();
+        });
+        SimulatedClusters two = SimulatedClusters.of(2).state(slow).together().start();
+        Session late = Session.all(two).get(1);
+        String id = late.add("Done across a split that has just healed");
+        var unused =
+                two.cluster(0).state().map("hearsay.board/results", Codec.TEXT).put(id + "/n0", "{}");
+        assertEquals("ready", late.call("status", "task", id).get("stage").asText());
+        late.assertRefused("already done", "claim", "task", id);
     }
 
     @Test
