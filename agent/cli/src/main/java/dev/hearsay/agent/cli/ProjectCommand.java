@@ -123,7 +123,7 @@ abstract class ProjectCommand extends PlainCommand {
         } catch (ConfigException e) {
             throw new UsageException(String.join("\nError: ", e.mistakes()));
         } catch (FileSystemException e) {
-            String reason = e.getReason() == null ? e.getClass().getSimpleName() : e.getReason();
+            String reason = e.getReason() == null ? "this user cannot create or write it" : e.getReason();
             return fail("cannot use " + e.getFile() + " (" + reason + "). Mend that, or choose another -data-dir");
         } catch (IOException | HearsayException | IllegalArgumentException e) {
             return fail(e.getMessage());

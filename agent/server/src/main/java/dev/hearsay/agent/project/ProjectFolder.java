@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -44,7 +45,7 @@ final class ProjectFolder implements AutoCloseable {
     private static final int SLOTS = 64;
     private static final int KEY_BYTES = 32;
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
-    private static final int LOCK_RETRY_MILLIS = 5;
+    private static final int LOCK_RETRY_MILLIS = 20;
 
     /**
      * Another running process of the project.
@@ -70,11 +71,18 @@ final class ProjectFolder implements AutoCloseable {
         this.locks = FileChannel.open(folder.resolve("locks"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     }
 
-    /** Waits for the turn to start, which lasts until the returned lock is released. */
+    /** Waits for the turn to start, which lasts until the returned lock is released. The wait goes on while others make progress. */
     FileLock awaitTurn() throws IOException, InterruptedException {
-        long end = System.nanoTime() + START_PATIENCE.toNanos();
+        FileTime progress = null;
+        long end = 0;
         FileLock turn;
         while ((turn = tryLock(0)) == null) {
+            // Each turn ends with a new file in the folder.
+            FileTime changed = Files.getLastModifiedTime(folder);
+            if (!changed.equals(progress)) {
+                progress = changed;
+                end = System.nanoTime() + START_PATIENCE.toNanos();
+            }
             if (System.nanoTime() - end > 0) {
                 throw new IOException("another process of this project has been starting for "
                         + START_PATIENCE.toSeconds() + " s. If it is suspended, resume or end it");
