@@ -8,6 +8,7 @@ import dev.hearsay.gossipsub.PeerInfo;
 import dev.hearsay.gossipsub.PeerTopic;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -157,6 +158,8 @@ final class Story implements AutoCloseable {
 
     @Override
     public void close() {
+        // The seed goes last, or the others would warn that they cannot reach it.
+        Collections.reverse(started);
         started.forEach(Peer::close);
     }
 }
