@@ -261,7 +261,7 @@ abstract class PeerSuite {
                 bob.id().toString(),
                 new String(value(bob.request(alice.id(), "/echo/1", "who".getBytes(UTF_8))), UTF_8));
         assertTrue(failure(bob.request(alice.id(), "/echo/1", "refuse".getBytes(UTF_8)))
-                .startsWith("request /echo/1 to " + alice.id() + " failed: "));
+                .endsWith(" failed: the peer refused the request"));
         assertFalse(failure(bob.request(alice.id(), "/echo/1", "throw".getBytes(UTF_8)))
                 .contains("secret"));
         assertTrue(failure(bob.request(alice.id(), "/other/1", new byte[0])).contains("does not"));
