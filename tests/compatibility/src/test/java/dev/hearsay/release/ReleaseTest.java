@@ -31,6 +31,7 @@ class ReleaseTest {
             "hearsay-node",
             "hearsay",
             "hearsay-cache",
+            "hearsay-learning",
             "hearsay-sim",
             "hearsay-spring-boot-starter");
 

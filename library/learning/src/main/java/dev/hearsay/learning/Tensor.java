@@ -1,0 +1,37 @@
+package dev.hearsay.learning;
+
+import java.util.List;
+
+/**
+ * One entry of a header.
+ *
+ * @param begin where its data begins, in bytes from the end of the header
+ * @param end where its data ends
+ */
+record Tensor(String name, DType type, List<Long> shape, long begin, long end) {
+    private static final int MAX_QUOTED = 200;
+
+    /** Returns the number of elements, once the header has been checked. */
+    int count() {
+        return (int) ((end - begin) * Byte.SIZE / type.bits);
+    }
+
+    /** Returns type and shape, such as {@code F32 [64, 784]}. */
+    String form() {
+        return type + " " + shape;
+    }
+
+    /** Names a tensor in a message. The name may come from another member, so it is cut, and cannot begin a line. */
+    static String label(String name) {
+        return "tensor '" + printable(name) + "'";
+    }
+
+    static String printable(String text) {
+        String start = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
+        return start.replaceAll("\\p{Cc}", "?");
+    }
+
+    static IllegalArgumentException invalid(String name, String cause) {
+        return new IllegalArgumentException(label(name) + " " + cause);
+    }
+}

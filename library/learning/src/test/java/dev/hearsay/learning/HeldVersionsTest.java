@@ -1,0 +1,54 @@
+package dev.hearsay.learning;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import org.junit.jupiter.api.Test;
+
+class HeldVersionsTest {
+    private final Tensors twoPieces = Samples.constant(1);
+    private final Layout layout = new Layout(twoPieces.header);
+    private final HeldVersions versions = new HeldVersions();
+
+    private void post(long id) {
+        versions.post(new HeldVersions.Version(id, 1, twoPieces, layout));
+    }
+
+    private byte read(long version, int index) {
+        return versions.answer(Pull.ofFile("m").at(version, index))[0];
+    }
+
+    @Test
+    void aReplacedVersionStaysExactlyUntilItsTransfersEnd() {
+        post(1);
+        read(Pull.ANY, 0);
+        read(Pull.ANY, 0);
+        post(2);
+        post(3);
+        assertEquals(Piece.CONTENT, read(1, 1));
+        assertEquals(1, versions.replacedCount());
+        assertEquals(Piece.CONTENT, read(1, 1));
+        assertEquals(0, versions.replacedCount());
+        assertEquals(Piece.REPLACED, read(1, 1));
+    }
+
+    @Test
+    void readersThatVanishHoldLittleMemoryAndNotForEver() {
+        for (int id = 1; id <= 10; id++) {
+            post(id);
+            read(Pull.ANY, 0);
+        }
+        assertEquals(HeldVersions.MAX_REPLACED, versions.replacedCount());
+        for (int i = 0; i <= HeldVersions.MAX_IDLE_POSTS; i++) {
+            post(11 + i);
+        }
+        assertEquals(0, versions.replacedCount());
+    }
+
+    @Test
+    void aPieceBeyondTheModelIsRefused() {
+        post(1);
+        assertThrows(IllegalArgumentException.class, () -> read(1, 2));
+        assertThrows(IllegalArgumentException.class, () -> read(1, -1));
+    }
+}
