@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.Map;
 
-/** {@code hearsay state export} and {@code import}: moves a backup between the agent and a file or a standard stream of this command. */
+/** Moves a backup or a model between the agent and a file or a standard stream of this command. */
 final class BackupTransfer {
     private static final String STANDARD_STREAM = "-";
 
@@ -48,27 +48,39 @@ final class BackupTransfer {
         }
     }
 
+    /** Writes what the agent sends, and returns a count of it. */
+    interface Source {
+        long writeTo(OutputStream to) throws IOException, RpcException;
+    }
+
     int export(StateClient state) throws IOException {
+        long entries = save(state::export);
+        report(Map.of("entries", entries), "Exported " + count(entries));
+        return 0;
+    }
+
+    /** Replaces the file in one step, or writes to the standard output. Returns the source's count. */
+    long save(Source source) throws IOException {
         AtomicFile.Content content = to -> {
             try {
-                return state.export(to);
+                return source.writeTo(to);
             } catch (RpcException e) {
                 throw new IOException(e.getMessage(), e);
             }
         };
-        boolean piped = file.equals(STANDARD_STREAM);
-        long entries;
         try {
-            entries = piped ? content.writeTo(new Checked()) : AtomicFile.save(Path.of(file), content);
+            return file.equals(STANDARD_STREAM)
+                    ? content.writeTo(new Checked())
+                    : AtomicFile.save(Path.of(file), content);
         } catch (FileSystemException e) {
             throw explained(e, "its folder does not exist");
         }
-        PrintStream report = piped ? err : out;
-        report.println(
-                json
-                        ? GoJson.show(Map.of("entries", entries))
-                        : "Exported " + count(entries) + (piped ? "" : " to " + file));
-        return 0;
+    }
+
+    /** Tells what was saved, on the stream that the content did not take. */
+    void report(Map<String, Object> fields, String text) {
+        boolean piped = file.equals(STANDARD_STREAM);
+        (piped ? err : out).println(json ? GoJson.show(fields) : text + (piped ? "" : " to " + file));
     }
 
     int importFrom(StateClient state, Existing existing) throws IOException, RpcException {
@@ -113,7 +125,7 @@ final class BackupTransfer {
         public void write(byte[] bytes, int offset, int length) throws IOException {
             out.write(bytes, offset, length);
             if (out.checkError()) {
-                throw new IOException("the standard output cannot be written, so the backup is incomplete");
+                throw new IOException("the standard output cannot be written, so the file is incomplete");
             }
         }
     }

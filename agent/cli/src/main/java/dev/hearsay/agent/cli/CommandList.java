@@ -125,6 +125,9 @@ final class CommandList {
         if (is("register", "Reads and changes a register")) {
             return new RegisterCommand(out, err);
         }
+        if (is("models", "Lists the models that members learn together, and saves one")) {
+            return new ModelsCommand(out, err);
+        }
         group("To share work among AI assistants:");
         if (is("mcp", "Runs the member that an assistant starts, and offers it tasks, claims, messages and notes")) {
             return new McpCommand(out, err);

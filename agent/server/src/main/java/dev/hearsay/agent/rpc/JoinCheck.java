@@ -15,6 +15,7 @@ final class JoinCheck {
             case SERVICES_LIST, SERVICES_WATCH, TOPIC_PUBLISH, TOPIC_SUBSCRIBERS, REQUEST, LEASES -> true;
             // A lease is safe at any time. A claim would be granted by an agent that is still alone.
             case LOCK_ACQUIRE -> body.flag("Claim");
+            case MODELS_LIST, MODELS_FETCH -> true;
             default -> command.wireName().startsWith("state-");
         };
         String reason = needsCluster ? host.joining(true) : "";

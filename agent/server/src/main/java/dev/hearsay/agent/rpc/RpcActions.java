@@ -81,6 +81,7 @@ final class RpcActions {
             case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
             case LEASES -> done(leases());
+            case MODELS_LIST -> done(new RpcModels(cluster).list(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));
             case SERVICES_WRITE -> done(new RpcServices(cluster.services()).write(body));
             case INSTALL_KEY, USE_KEY, REMOVE_KEY, LIST_KEYS -> new RpcKeys(cluster.keys()).perform(command, body);

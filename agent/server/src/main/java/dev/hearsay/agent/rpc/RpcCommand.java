@@ -47,6 +47,8 @@ enum RpcCommand {
     LOCK_POLL("lock-poll", false, true),
     LOCK_RELEASE("lock-release", false, false),
     LEASES("leases", false, true),
+    MODELS_LIST("models-list", true, true),
+    MODELS_FETCH("models-fetch", true, true),
     SERVICES_LIST("services-list", true, true),
     SERVICES_WRITE("services-write", true, false),
     SERVICES_WATCH("services-watch", true, false);

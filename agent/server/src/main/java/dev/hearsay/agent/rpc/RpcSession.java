@@ -146,6 +146,7 @@ final class RpcSession {
                 context.state().backup(part -> reply(seq, "", part)).importFrom(body, () -> nextPart(decoder));
             case STATE_WATCH -> begin(subscriptions.watchState(seq, body), seq);
             case SERVICES_WATCH -> subscriptions.watchServices(seq, body);
+            case MODELS_FETCH -> new RpcModels(context.cluster()).fetch(body, part -> reply(seq, "", part));
             case TOPIC_FOLLOW -> subscriptions.followTopic(seq, body);
             case LOCK_ACQUIRE, LOCK_POLL, LOCK_RELEASE -> reply(seq, "", lock(command, body));
             case STOP -> {

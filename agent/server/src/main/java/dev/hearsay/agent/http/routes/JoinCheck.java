@@ -13,6 +13,7 @@ public final class JoinCheck {
             "|",
             "GET /v1/(members|partitions|leases|services|instances|coordinates|rtt|keys)(/.*)?",
             "GET /v1/state(?!/quarantine).*",
+            "GET /v1/models.*|POST /v1/models/.*/scores",
             "DELETE /v1/state/(maps|sets)/.*",
             "POST /v1/state/sets/.*/remove",
             "\\w+ /v1/state/(counters|registers|backup).*"));

@@ -1,0 +1,79 @@
+package dev.hearsay.agent.rpc;
+
+import static dev.hearsay.agent.rpc.RpcEncoder.map;
+
+import dev.hearsay.agent.http.json.Json;
+import dev.hearsay.agent.http.json.ModelsBody;
+import dev.hearsay.agent.remote.ModelRoom;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.learning.Models;
+import dev.hearsay.learning.SharedModel;
+import dev.hearsay.learning.Tensors;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The RPC commands about models.
+ *
+ * <ul>
+ *   <li>{@code models-list} takes a {@code Name}, empty for all. It answers {@code Json}, the body of {@code GET /v1/models}.
+ *   <li>{@code models-fetch} takes {@code Name} and {@code Member}, empty for the agent's own. It answers {@code Data} and {@code More}
+ *       for each part of the file, and then {@code Bytes}.
+ * </ul>
+ */
+final class RpcModels {
+    private final Cluster cluster;
+
+    RpcModels(Cluster cluster) {
+        this.cluster = cluster;
+    }
+
+    Map<String, @Nullable Object> list(RpcMap body) throws RpcException {
+        try {
+            String name = body.text("Name");
+            return map("Json", Json.bytes(ModelsBody.of(Models.of(cluster), name.isEmpty() ? null : name, false)));
+        } catch (IllegalStateException e) {
+            throw new RpcException(String.valueOf(e.getMessage()));
+        }
+    }
+
+    void fetch(RpcMap body, RpcState.Parts replies) throws RpcException, IOException {
+        Tensors tensors = fetch(body.text("Name"), body.text("Member"));
+        tensors.writeTo(new OutputStream() {
+            @Override
+            public void write(int b) throws IOException {
+                write(new byte[] {(byte) b}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) throws IOException {
+                for (int at = offset; at < offset + length; at += RpcState.PART_BYTES) {
+                    int end = Math.min(offset + length, at + RpcState.PART_BYTES);
+                    replies.send(map("Data", Arrays.copyOfRange(bytes, at, end), "More", true));
+                }
+            }
+        });
+        replies.send(map("Bytes", tensors.size(), "More", false));
+    }
+
+    private Tensors fetch(String name, String memberOrEmpty) throws RpcException {
+        String member = memberOrEmpty.isEmpty() ? cluster.self().name() : memberOrEmpty;
+        try {
+            SharedModel model = Models.of(cluster).model(name);
+            // Refuses a model that is too large for this agent.
+            new ModelRoom(Runtime.getRuntime().maxMemory())
+                    .reserveToFetch(model, member)
+                    .release();
+            // No time limit: each piece has its own.
+            return model.fetch(member).join();
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new RpcException(String.valueOf(e.getMessage()));
+        } catch (CompletionException e) {
+            throw new RpcException(RpcActions.reason(e));
+        }
+    }
+}

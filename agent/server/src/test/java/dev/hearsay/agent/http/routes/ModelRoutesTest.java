@@ -1,0 +1,169 @@
+package dev.hearsay.agent.http.routes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearsay.Hearsay;
+import dev.hearsay.agent.http.FakeHost;
+import dev.hearsay.agent.http.HttpServer;
+import dev.hearsay.agent.http.Site;
+import dev.hearsay.agent.http.server.HttpLimits;
+import dev.hearsay.agent.remote.ModelRoom;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.learning.Models;
+import dev.hearsay.learning.Tensors;
+import dev.hearsay.net.Await;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+class ModelRoutesTest {
+    private static final HttpClient CLIENT = HttpClient.newHttpClient();
+    private static final String AVERAGE = "/v1/models/m/average?samples=10";
+
+    @AutoClose
+    private final Cluster cluster = start("one");
+
+    @AutoClose
+    private final HttpServer server = Site.start(cluster, new FakeHost(cluster), HttpLimits.DEFAULTS);
+
+    ModelRoutesTest() throws IOException {}
+
+    private static Cluster start(String name) {
+        return Hearsay.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .leaveOnClose(Duration.ZERO)
+                .start();
+    }
+
+    /** Above the limit of other bodies. */
+    private static Tensors constant(float value) {
+        float[] values = new float[400_000];
+        Arrays.fill(values, value);
+        return Tensors.builder().put("w", values, values.length).build();
+    }
+
+    private static byte[] header(String json) {
+        byte[] text = json.replace('\'', '"').getBytes(UTF_8);
+        return ByteBuffer.allocate(8 + text.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(text.length)
+                .put(text)
+                .array();
+    }
+
+    private HttpResponse<byte[]> send(HttpRequest.Builder request) throws Exception {
+        return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
+    }
+
+    private HttpResponse<byte[]> post(String path, byte[] body) throws Exception {
+        return send(Site.request(server, path).POST(BodyPublishers.ofByteArray(body)));
+    }
+
+    private HttpResponse<byte[]> get(String path) throws Exception {
+        return send(Site.request(server, path));
+    }
+
+    private static void assertRefused(int status, String part, HttpResponse<byte[]> answer) throws IOException {
+        String message = Site.JSON.readTree(answer.body()).at("/error/message").asText();
+        assertTrue(answer.statusCode() == status && message.contains(part), answer.statusCode() + " " + message);
+    }
+
+    @Test
+    void aModelIsAveragedFetchedScoredListedAndWithdrawn() throws Exception {
+        try (Cluster peer = start("zwei, ü")) {
+            peer.join("127.0.0.1:" + cluster.self().address().getPort()).join().orThrow();
+            Models.of(peer).model("m").average(constant(3), 10).join();
+            Await.until("the offer is known", () -> Models.of(cluster).names().equals(List.of("m")));
+
+            byte[] chunked = constant(1).toBytes();
+            HttpResponse<byte[]> merged = send(Site.request(server, AVERAGE + "&wire=bf16")
+                    .POST(BodyPublishers.ofInputStream(() -> new ByteArrayInputStream(chunked))));
+            assertEquals(constant(2), Tensors.read(merged.body()));
+            assertEquals(List.of("zwei%2C%20%C3%BC"), merged.headers().allValues("Hearsay-Peers"));
+            assertEquals(List.of("10"), merged.headers().allValues("Hearsay-Age"));
+            assertEquals(constant(1), Tensors.read(get("/v1/models/m").body()));
+            assertEquals(
+                    constant(3),
+                    Tensors.read(get("/v1/models/m?member=zwei%2C%20%C3%BC").body()));
+
+            JsonNode document = Site.JSON.readTree(get("/v1/openapi.json").body());
+            OpenApiTest.Session session = new OpenApiTest.Session(server, document);
+            session.ask(200, "POST", "/v1/models/m/scores", "{\"metric\":\"loss\",\"value\":2}");
+            JsonNode model =
+                    session.ask(200, "GET", "/v1/models?history=true", "").at("/models/0");
+            assertEquals(2, model.get("offers").size());
+            assertEquals(
+                    "[{'judge':'one','member':'one','metric':'loss','value':2.0,'history':[{'age':10,'value':2.0}]}]",
+                    model.get("scores").toString().replace('"', '\''));
+            session.ask(400, "POST", "/v1/models/m/scores", "{\"metric\":\"loss\"}");
+            session.ask(404, "POST", "/v1/models/m/scores", "{\"member\":\"x\",\"metric\":\"loss\",\"value\":2}");
+            session.ask(200, "DELETE", "/v1/models/m", "");
+            assertRefused(404, "member 'one' offers no model 'm'", get("/v1/models/m"));
+
+            HttpResponse<byte[]> other = post(
+                    AVERAGE, Tensors.builder().put("w", new float[2], 2).build().toBytes());
+            assertEquals(
+                    List.of("zwei%2C%20%C3%BC: tensor 'w' is F32 [400000], not F32 [2]"),
+                    other.headers().allValues("Hearsay-Skipped"));
+        }
+    }
+
+    @Test
+    void aRefusedBodyNamesTensorAndCauseAndChangesNothing() throws Exception {
+        byte[] good = constant(1).toBytes();
+        assertEquals(200, post(AVERAGE, good).statusCode());
+        byte[] shorter = Tensors.builder().put("w", new float[2], 2).build().toBytes();
+        byte[] overlapping = header("{'a':{'dtype':'U8','shape':[2],'data_offsets':[0,2]},"
+                + "'b':{'dtype':'U8','shape':[2],'data_offsets':[1,3]}}");
+        byte[] huge = header("{'big':{'dtype':'U8','shape':[300000000],'data_offsets':[0,300000000]}}");
+
+        assertRefused(400, "tensor 'w' is F32 [2], not F32 [400000]", post(AVERAGE, shorter));
+        assertRefused(
+                400,
+                "tensor 'w' contains NaN",
+                post(AVERAGE, constant(Float.NaN).toBytes()));
+        assertRefused(400, "tensor 'w' is cut", post(AVERAGE, Arrays.copyOf(good, good.length - 1)));
+        assertRefused(400, "tensor 'b' overlaps tensor 'a'", post(AVERAGE, overlapping));
+        assertRefused(413, "tensor 'big' ends beyond the limit", post(AVERAGE, huge));
+        assertRefused(400, "it has only 0 bytes", post(AVERAGE, new byte[0]));
+        assertRefused(400, "samples: must be", post("/v1/models/m/average?samples=-1", shorter));
+        assertRefused(400, "wire: must be bf16 or exact", post(AVERAGE + "&wire=f8", shorter));
+        assertRefused(400, "model is 'a|b'", get("/v1/models/a%7Cb"));
+
+        assertEquals(constant(1), Tensors.read(get("/v1/models/m").body()));
+        assertEquals(
+                10,
+                Site.JSON
+                        .readTree(get("/v1/models").body())
+                        .at("/models/0/offers/0/age")
+                        .asInt());
+    }
+
+    @Test
+    void allModelsShareAFifthOfTheHeap() {
+        ModelRoom room = new ModelRoom(5000);
+        room.onOffered("a", 700);
+        assertEquals(List.of(1000, 300), List.of(room.limitFor("a"), room.limitFor("b")));
+        room.onWithdrawn("a");
+        assertEquals(1000, room.limitFor("b"));
+        room.reserve(1000).release();
+        room.reserve(1000).release();
+        assertThrows(IllegalStateException.class, () -> room.reserve(1001));
+        assertEquals(256 << 20, new ModelRoom(Long.MAX_VALUE).limitFor("a"));
+    }
+}
