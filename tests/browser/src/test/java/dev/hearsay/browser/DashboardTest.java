@@ -8,6 +8,7 @@ import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.rpc.LeaseClient;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.learning.Tensors;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.URI;
@@ -269,6 +270,34 @@ class DashboardTest {
         } catch (IOException | RpcException closed) {
             // The test is over.
         }
+    }
+
+    @Test
+    void modelsShowTheirScoresAndWhoHasJudgedWhom() throws Exception {
+        live(1, "#/models");
+        browser.says("#page-models", "No models");
+        byte[] model = Tensors.builder().put("w", new float[2], 2).build().toBytes();
+        for (int epoch = 1; epoch <= 3; epoch++) {
+            for (int host = 1; host <= 2; host++) {
+                client.send(
+                        HttpRequest.newBuilder(page(host).resolve("/v1/models/m/average?samples=100"))
+                                .POST(HttpRequest.BodyPublishers.ofByteArray(model))
+                                .build(),
+                        HttpResponse.BodyHandlers.discarding());
+                send(host, "POST", "/v1/models/m/scores", "{\"metric\":\"<b>f1\",\"value\":0." + epoch + host + "}");
+            }
+        }
+        send(2, "POST", "/v1/models/m/scores", "{\"member\":\"orders-1\",\"metric\":\"<b>f1\",\"value\":0.11}");
+        browser.says("#model-judges [data-key=orders-2]", "0.11")
+                .says("#model-members [data-key=orders-1]", "0.21")
+                .says("#model-metric", "<b>f1");
+        assertEquals(2, browser.all("#curves path.series").size());
+        browser.accessible("models").fits().picture("dashboard-models");
+        browser.dark(true).size(360, 740).accessible("models, on a phone, dark").fits();
+        browser.picture("dashboard-models-phone-dark").dark(false);
+        send(1, "DELETE", "/v1/models/m", "");
+        send(2, "DELETE", "/v1/models/m", "");
+        browser.says("#page-models", "No models");
     }
 
     @Test

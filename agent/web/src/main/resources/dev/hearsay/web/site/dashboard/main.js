@@ -14,6 +14,7 @@ import { figuresView } from "./views/figures.js";
 import { leasesView } from "./views/leases.js";
 import { memberView } from "./views/member.js";
 import { membersView } from "./views/members.js";
+import { modelsView } from "./views/models.js";
 import { partitionsView } from "./views/partitions.js";
 import { queryView } from "./views/query.js";
 import { servicesView } from "./views/services.js";
@@ -54,6 +55,7 @@ const views = {
   events: eventsView(app),
   query: queryView(app),
   state: stateView(app),
+  models: modelsView(app),
   figures: figuresView(app),
 };
 const main = byId("main");

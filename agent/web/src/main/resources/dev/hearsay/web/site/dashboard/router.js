@@ -1,5 +1,5 @@
 /** The page's places, behind the '#': what is in the address can be kept, sent and gone back to. */
-const PAGES = new Set(["members", "services", "partitions", "tasks", "leases", "events", "query", "state", "figures"]);
+const PAGES = new Set(["members", "services", "partitions", "tasks", "leases", "events", "query", "state", "models", "figures"]);
 
 /**
  * What a hash asks for: {page, parts}. The page is one of PAGES; parts are decoded, as
