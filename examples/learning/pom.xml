@@ -20,10 +20,6 @@
     </dependency>
     <dependency>
       <groupId>dev.hearsay</groupId>
-      <artifactId>hearsay</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.hearsay</groupId>
       <artifactId>hearsay-sim</artifactId>
     </dependency>
     <dependency>
@@ -34,10 +30,13 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
       <scope>runtime</scope>
+      <!-- The benchmarks use this module, and have their own logger. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
-      <groupId>org.awaitility</groupId>
-      <artifactId>awaitility</artifactId>
+      <groupId>ai.djl</groupId>
+      <artifactId>api</artifactId>
+      <version>0.36.0</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
