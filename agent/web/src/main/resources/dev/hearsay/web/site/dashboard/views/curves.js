@@ -1,4 +1,5 @@
 /** Plots scores against the age of the model that got them. */
+/* global d3 */
 import { svg } from "../common/dom.js";
 import { visible } from "../text.js";
 
