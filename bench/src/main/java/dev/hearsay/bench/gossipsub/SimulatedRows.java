@@ -109,10 +109,10 @@ final class SimulatedRows {
     }
 
     private static void calm() {
-        print("100 seeds without attackers, 30 peers, 60 s");
+        print("100 seeds without attackers, 30 peers, 30 s");
         for (double share : new double[] {1, 0.5, 0.1}) {
             List<CalmRun> runs = LongStream.rangeClosed(1, 100)
-                    .mapToObj(seed -> CalmRun.of(share, 30, 60, seed))
+                    .mapToObj(seed -> CalmRun.of(share, 30, 30, seed))
                     .toList();
             print(
                     "  %3.0f %% of the expected rate: %d graylisted, lowest score %.1f, %d of %,d deliveries lost",
