@@ -150,6 +150,17 @@
                     <exclude>META-INF/MANIFEST.MF</exclude>
                   </excludes>
                 </filter>
+                <!-- The GossipSub peer uses a few signatures, and neither the provider nor the post-quantum algorithms. -->
+                <filter>
+                  <artifact>org.bouncycastle:*</artifact>
+                  <excludes>
+                    <exclude>**/org/bouncycastle/jcajce/**</exclude>
+                    <exclude>**/org/bouncycastle/jce/**</exclude>
+                    <exclude>**/org/bouncycastle/pqc/**</exclude>
+                    <exclude>**/org/bouncycastle/x509/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                  </excludes>
+                </filter>
                 <!-- Main shares its package with the server, which has the same file. -->
                 <filter>
                   <artifact>dev.hearsay:hearsay-agent</artifact>

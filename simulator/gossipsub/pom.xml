@@ -15,6 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <internal.packages>dev.hearsay.gossipsub.sim</internal.packages>
   </properties>
 
   <dependencies>

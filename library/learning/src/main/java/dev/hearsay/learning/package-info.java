@@ -11,6 +11,8 @@
  *
  * <p>The package uses only the public API. It has no clock and no thread, and its random choices follow from the member's name and
  * model, so a simulation repeats exactly.
+ *
+ * <p><b>Public API</b>.
  */
 @NullMarked
 package dev.hearsay.learning;

@@ -33,6 +33,9 @@ class ReleaseTest {
             "hearsay-cache",
             "hearsay-learning",
             "hearsay-sim",
+            "hearsay-gossipsub",
+            "hearsay-gossipsub-sim",
+            "hearsay-learning",
             "hearsay-spring-boot-starter");
 
     /** What Maven Central asks of each, and readers of its page look for. */

@@ -1,5 +1,5 @@
 /**
- * GossipSub 1.0 to 1.2 as a state machine without I/O. Internal.
+ * GossipSub 1.0 to 1.2 as a state machine without I/O.
  *
  * <p>Begin with {@link dev.hearsay.gossipsub.router.Router}, which takes the inputs and hands them to a component:
  *
@@ -14,6 +14,8 @@
  *
  * <p>The package follows the rules of the core: it has no clock, thread, socket, logger or cryptography, and equal
  * inputs give equal outputs. It also runs in a browser.
+ *
+ * <p><b>Internal:</b> it may change in any release.
  */
 @NullMarked
 package dev.hearsay.gossipsub.router;
