@@ -2,12 +2,14 @@ package dev.hearsay.gossipsub.wire;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.hearsay.core.Bytes;
 import org.jspecify.annotations.Nullable;
 
-/** Writes protobuf fields in the order of the calls. A null value is an absent field. */
+/**
+ * Writes protobuf fields in the order of the calls. A null value is an absent field. It avoids protobuf's
+ * {@code CodedOutputStream}, whose use of {@code Unsafe} makes Java 24 and later print a warning.
+ */
 final class ProtoWriter {
     private final Buffer out;
 
@@ -21,7 +23,11 @@ final class ProtoWriter {
 
     /** Returns the encoded size of a field whose value has that length. */
     static int size(int field, int length) {
-        return CodedOutputStream.computeTagSize(field) + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
+        return varintSize(field << 3) + varintSize(length) + length;
+    }
+
+    private static int varintSize(int value) {
+        return (Integer.SIZE - Integer.numberOfLeadingZeros(value | 1) + 6) / 7;
     }
 
     ProtoWriter number(int field, long value) {

@@ -71,6 +71,8 @@ class Libp2pFuzz {
                 choice(0, "10.0.0.1:1".getBytes(UTF_8)),
                 choice(1, ADDRESS.withPeerId(IDENTITY.peerId()).bytes().toArray()),
                 choice(2, IDENTITY.peerId().toString().getBytes(UTF_8)),
+                choice(1, Multiaddr.parse("/ip4/10.0.0.1/tcp/1").bytes().toArray()),
+                choice(1, Multiaddr.parse("/dns/a/tcp/1").bytes().toArray()),
                 choice(2, "bafzaaaij".getBytes(UTF_8)),
                 choice(3, PublicKey.inlinedIn(IDENTITY.peerId()).toArray()),
                 choice(3, HexFormat.of().parseHex("0802122102" + "00".repeat(31) + "01")),
