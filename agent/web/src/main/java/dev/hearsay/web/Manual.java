@@ -15,6 +15,7 @@ import org.commonmark.node.Code;
 import org.commonmark.node.CustomNode;
 import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
+import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -196,6 +197,14 @@ final class Manual {
                     link.insertBefore(link.getFirstChild());
                 }
                 link.unlink();
+            }
+        }
+
+        /** A comment is for those who edit the source. Other markup is shown as text. */
+        @Override
+        public void visit(HtmlBlock block) {
+            if (block.getLiteral().startsWith("<!--")) {
+                block.unlink();
             }
         }
 

@@ -58,6 +58,13 @@ class ManualTest {
     }
 
     @Test
+    void a_comment_is_left_out() {
+        String page = Manual.page("README.html", "<!-- do not edit -->\n# A\n", "", PAGES);
+        assertFalse(page.contains("do not edit"), page);
+        assertTrue(page.contains("<title>A · Hearsay</title>"), page);
+    }
+
+    @Test
     void markup_in_a_document_is_shown_and_not_run() {
         String page =
                 Manual.page("README.html", "# A\n\n<script>alert(1)</script>\n\n[x](javascript:alert(1))\n", "", PAGES);
