@@ -48,19 +48,19 @@ final class CommandList {
     }
 
     private @Nullable Callable<Integer> walk(PrintStream out, PrintStream err) {
-        group("To see it work:");
+        group("Try it:");
         if (is("demo", "Starts five agents, kills one, and shows how the others notice")) {
             return new DemoCommand(out, err);
         }
-        group("To understand it:");
+        group("Learn how it works:");
         if (is("lab", "Opens a tour of gossip, and a lab to play with, in the browser")) {
             return new LabCommand(out, err);
         }
-        group("To try it out in the simulator:");
+        group("Simulator:");
         if (is("sim", "Runs scenarios in virtual time: a lost rack, a bad network, ten thousand members")) {
             return new SimCommand(out, err);
         }
-        group("To run it:");
+        group("Agent and members:");
         if (is("agent", "Runs an agent: one member of a cluster")) {
             return new AgentCommand(out, err);
         }
@@ -73,44 +73,44 @@ final class CommandList {
         if (is("join", "Tells the agent to join a cluster")) {
             return new JoinCommand(out, err);
         }
-        if (is("leave", "Has the agent leave the cluster and stop")) {
+        if (is("leave", "Makes the agent leave the cluster and stop")) {
             return new LeaveCommand(out, err);
         }
         if (is("force-leave", "Marks a failed member as left")) {
             return new ForceLeaveCommand(out, err);
         }
-        group("To talk to its members:");
-        if (is("event", "Tells all members that something happened")) {
+        group("Messages and tags:");
+        if (is("event", "Sends an event to all members")) {
             return new EventCommand(out, err);
         }
-        if (is("query", "Asks the members something, and shows their answers")) {
+        if (is("query", "Sends a query, and prints the members' answers")) {
             return new QueryCommand(out, err);
         }
-        if (is("request", "Asks one member, and prints its reply")) {
+        if (is("request", "Sends a request to one member, and prints its reply")) {
             return new RequestCommand(out, err);
         }
         if (is("topic", "Follows a topic, or publishes to it")) {
             return new TopicCommand(out, err);
         }
-        if (is("tags", "Changes what the agent says about itself")) {
+        if (is("tags", "Changes the agent's tags")) {
             return new TagsCommand(out, err);
         }
-        group("To find services and owners:");
+        group("Services and owners:");
         if (is("services", "Lists, registers and watches services, and shows their health")) {
             return new ServicesCommand(out, err);
         }
         if (is("partitions", "Shows who owns which partitions and keys")) {
             return new PartitionsCommand(out, err);
         }
-        group("To let one member do a job:");
+        group("Leases:");
         if (is("lock", "Runs a command while this member holds a lease or a claim")) {
             return new LockCommand(out, err);
         }
         if (is("leases", "Shows the voters, and who holds leases and claims")) {
             return new LeasesCommand(out, err);
         }
-        group("To share with them:");
-        if (is("state", "Shows what all members share, and changes what this one tells of itself")) {
+        group("Shared state:");
+        if (is("state", "Lists, watches, exports and imports shared state; writes facts")) {
             return new StateCommand(out, err);
         }
         if (is("map", "Reads and changes a map")) {
@@ -128,18 +128,18 @@ final class CommandList {
         if (is("models", "Lists the models that members learn together, and saves one")) {
             return new ModelsCommand(out, err);
         }
-        group("To share work among AI assistants:");
+        group("AI assistants:");
         if (is("mcp", "Runs the member that an assistant starts, and offers it tasks, claims, messages and notes")) {
             return new McpCommand(out, err);
         }
         if (is("tasks", "Lists, adds and watches the tasks of the project in this folder")) {
             return new TasksCommand(out, err);
         }
-        group("To see how it is:");
-        if (is("monitor", "Shows the log and the events of the agent as they occur")) {
+        group("Diagnostics:");
+        if (is("monitor", "Follows the agent's log and events")) {
             return new MonitorCommand(out, err);
         }
-        if (is("info", "Shows metrics of the agent")) {
+        if (is("info", "Shows the agent's metrics")) {
             return new InfoCommand(out, err);
         }
         if (is("reachability", "Tests whether all members can be reached")) {
@@ -148,19 +148,19 @@ final class CommandList {
         if (is("rtt", "Estimates the round trip between two members")) {
             return new RttCommand(out, err);
         }
-        group("To gossip among strangers:");
+        group("GossipSub:");
         if (is("peer", "Subscribes and publishes in a GossipSub network of libp2p, or is its seed")) {
             return new PeerCommand(out, err);
         }
         group("Keys:");
-        if (is("keygen", "Makes an encryption key")) {
+        if (is("keygen", "Generates an encryption key")) {
             return new KeygenCommand(out, err);
         }
         if (is("keys", "Changes the encryption keys of all members")) {
             return new KeysCommand(out, err);
         }
-        group("Else:");
-        if (is("completion", "Prints a script for the shell, so that Tab completes commands and flags")) {
+        group("Other:");
+        if (is("completion", "Prints a shell completion script")) {
             return new CompletionCommand(out, err, new Cli(out, err));
         }
         if (is("version", "Prints the version")) {
