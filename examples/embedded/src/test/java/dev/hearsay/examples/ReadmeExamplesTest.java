@@ -77,6 +77,7 @@ public class ReadmeExamplesTest {
     @ValueSource(
             strings = {
                 "README.md",
+                "docs/tutorial.md",
                 "docs/library.md",
                 "docs/serf-compatibility.md",
                 "docs/state.md",
@@ -131,7 +132,7 @@ public class ReadmeExamplesTest {
     private void run(String section, String statements) throws Exception {
         String source = "import dev.hearsay.*;\nimport dev.hearsay.api.*;\nimport java.time.*;\nimport java.util.*;\n"
                 + "import dev.hearsay.api.service.*;\nimport dev.hearsay.sim.cluster.*;\n\n"
-                + "import dev.hearsay.api.message.*;\n"
+                + "import dev.hearsay.api.lease.*;\nimport dev.hearsay.api.message.*;\n"
                 + "import dev.hearsay.api.partition.*;\n"
                 + "import dev.hearsay.gossipsub.*;\nimport dev.hearsay.gossipsub.testing.*;\n"
                 + "public class Example {\n"
