@@ -53,6 +53,16 @@ public final class Lab {
         return new Run(LabSettings.of(settingsJson));
     }
 
+    /**
+     * Runs the explainer's GossipSub scene with that peer as the forger, and returns its timed events as JSON.
+     *
+     * @throws IllegalArgumentException unless the forger is 0 to 29
+     */
+    @JSExport
+    public static String strangers(int forger) {
+        return Strangers.story(forger);
+    }
+
     /** Runs {@link TenNodes}, so that a test can compare JavaScript's result with the JVM's. */
     @JSExport
     public static String tenNodes() {

@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The explainer, as {@code hearsay lab --export} writes it, behind any web server. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ExplainerPageTest {
-    private static final List<String> STEPS = List.of("center", "few", "rounds", "losses", "membership", "price");
+    private static final List<String> STEPS =
+            List.of("center", "few", "rounds", "losses", "membership", "price", "strangers");
 
     private FileServer server;
     private Chromium browser;
@@ -44,7 +45,7 @@ class ExplainerPageTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"en", "ru"})
-    void sixStepsRunWhenTheyComeIntoViewAndEachEndsWithItsTrace(String language) throws IOException {
+    void allStepsRunWhenTheyComeIntoViewAndEachEndsWithItsTrace(String language) throws IOException {
         browser.size(1280, 900).open(server.page("index.html?lang=" + language));
         assertEquals(language, browser.run("return document.documentElement.lang"));
         for (String step : STEPS) {
@@ -96,6 +97,23 @@ class ExplainerPageTest {
         browser.until("it is over", state("membership") + " === 'done'");
         browser.until("one has failed", "return " + part("membership", "status") + ".includes('failed for all 29')");
         assertEquals("29", browser.run("return " + figure("membership", "alive")));
+    }
+
+    @Test
+    void aForgerIsCutOutAndTheNextBlockReachesAllOthers() throws IOException {
+        browser.size(1280, 900).open(server.page("index.html?lang=en"));
+        show("strangers");
+        browser.until("the first block spreads", "return Number(" + figure("strangers", "informed") + ") > 1");
+        browser.until("the score falls", "return " + figure("strangers", "score") + ".startsWith('−')")
+                .picture("explainer-forger");
+        browser.until("it is cut out", "return " + figure("strangers", "connected") + " === '0'");
+        browser.until("all others have the block", "return " + part("strangers", "status") + ".startsWith('All 29')");
+        assertEquals(
+                "graylisted: 4 invalid messages on \"blocks\"",
+                browser.run("return " + part("strangers", "explanation")));
+        Object hash = browser.run("return " + part("strangers", "hash"));
+        browser.click("#strangers [data-control=another]")
+                .until("another run begins", "return " + part("strangers", "hash") + " !== '" + hash + "'");
     }
 
     @Test

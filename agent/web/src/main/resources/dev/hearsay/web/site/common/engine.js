@@ -46,6 +46,11 @@ export class Engine {
     return this.#ask("scenario", [settings, actions]);
   }
 
+  /** The explainer's GossipSub scene, run to its end with that peer as the forger: {places, forger, witness, events, end, seed, hash}. */
+  strangers(forger) {
+    return this.#ask("strangers", [forger]);
+  }
+
   /** A run that stands at 0 ms. Rejected if a setting is out of its range. */
   async create(settings) {
     return new Run(await this.#ask("create", [settings]), (op, args, run) => this.#ask(op, args, run));

@@ -15,6 +15,7 @@ const ofEngine = {
   parse: (link) => JSON.parse(engine.parse(link)),
   link: (settings, actions) => engine.link(JSON.stringify(settings), JSON.stringify(actions)),
   scenario: (settings, actions) => engine.scenario(JSON.stringify(settings), JSON.stringify(actions)),
+  strangers: (forger) => JSON.parse(engine.strangers(forger)),
   create: (settings) => {
     if (runs.size >= RUNS_MOST) {
       throw new Error(`${RUNS_MOST} runs are open, which is the limit: close one first`);

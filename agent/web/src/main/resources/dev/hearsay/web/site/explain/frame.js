@@ -1,4 +1,4 @@
-/** What all six steps look like: a heading, the stage with its figures and its status line, the text, the controls. */
+/** What all steps look like: a heading, the stage with its figures and its status line, the text, the controls. */
 import { el } from "../common/dom.js";
 import { address, language, text } from "./language.js";
 import { legend } from "./legend.js";

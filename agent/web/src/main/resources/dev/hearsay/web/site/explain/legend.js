@@ -13,7 +13,7 @@ const RATIO = 2;
  * A list of marks with their meaning.
  *
  * @param entries [what, key of its text]: a shape of the stage's nodes, "suspect" or "failed" for members, or a class of packets; "copy"
- *     is what a server sends, "lost" a packet that does not arrive
+ *     is what a server sends, "lost" a packet that does not arrive; or a function of (context, middle, palette) that draws it
  */
 export function legend(entries) {
   const size = SIZE * RATIO;
@@ -29,7 +29,9 @@ function drawMark(context, what) {
   const palette = colours();
   context.clearRect(0, 0, 2 * middle, 2 * middle);
   context.beginPath();
-  if (SHAPES.includes(what)) {
+  if (typeof what === "function") {
+    what(context, middle, palette);
+  } else if (SHAPES.includes(what)) {
     drawNode(context, middle, middle, middle * 0.62, what, null, palette);
   } else if (what === "copy" || PACKETS.includes(what)) {
     drawPacket(context, middle, PACKETS.indexOf(what === "copy" ? "server" : what), palette);

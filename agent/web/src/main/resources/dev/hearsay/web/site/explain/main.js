@@ -1,4 +1,4 @@
-/** The explainer: six steps on one page, of which the one in view runs. */
+/** The explainer: seven steps on one page, of which the one in view runs. */
 import { byId, el } from "../common/dom.js";
 import { Engine } from "../common/engine.js";
 import { chooseTheme, chosenTheme } from "../common/theme.js";
@@ -11,8 +11,9 @@ import { membership } from "./membership.js";
 import { price } from "./price.js";
 import { rounds } from "./rounds.js";
 import { Step } from "./step.js";
+import { strangers } from "./strangers.js";
 
-const SCENES = [center, few, rounds, losses, membership, price];
+const SCENES = [center, few, rounds, losses, membership, price, strangers];
 const DOORS = "doors";
 /** The share of a step's pictures that is to be seen when it begins before it is in the middle of the window. */
 const SEEN = 0.8;

@@ -14,7 +14,7 @@ const AHEAD = 150;
 const TRACE_EACH = 250;
 
 /** The most that one frame may be late for, ms: after a hidden tab the picture goes on, it does not jump. */
-const LONGEST_FRAME = 100;
+export const LONGEST_FRAME = 100;
 
 export class Show {
   #engine;
@@ -103,6 +103,11 @@ export class Show {
     this.#setStage({ n: settings.n, ...stage });
     this.draw();
     return true;
+  }
+
+  /** The seed of the run. */
+  get seed() {
+    return this.settings.seed;
   }
 
   /** Lets time pass. */

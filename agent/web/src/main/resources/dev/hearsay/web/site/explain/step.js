@@ -3,7 +3,7 @@
  *
  * Each step is a file in this folder with settings, pace, controls, automatic actions (`plot`) and `tell`, which
  * describes the moment shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser
- * tests rely on data-state, data-role, data-figure and data-control.
+ * tests rely on data-state, data-role, data-figure and data-control. A step that the lab cannot run brings its own `show`.
  */
 import { frame } from "./frame.js";
 import { number, text } from "./language.js";
@@ -41,10 +41,13 @@ export class Step {
     this.section = this.parts.section;
     const onError = (problem) => this.#failed(problem);
     const [canvas, second] = this.parts.canvases;
-    this.show = new Show({
+    this.show = scene.show?.({ engine, canvas, onFrame: () => this.#pictured() }) ?? new Show({
       engine, canvas, paint: scene.paint, onFrame: () => this.#pictured(), onError,
       beside: second ? new Show({ engine, canvas: second, onFrame: () => {}, onError }) : null,
     });
+    if (!this.show.link) {
+      this.parts.lab.remove();
+    }
     this.#showLegend();
     this.parts.controls.append(...[scene.controls(this)].flat());
     this.parts.start.addEventListener("click", () => this.restart());
@@ -98,11 +101,10 @@ export class Step {
     this.#become("loading");
     this.say(text("step.loading"));
     try {
-      const settings = this.#scene.settings();
-      if (await this.#load(settings)) {
+      if (await this.#load(this.#scene.settings())) {
         this.#plot = this.#scene.plot?.() ?? [];
         this.parts.start.textContent = text("step.again");
-        this.parts.seed.textContent = String(settings.seed);
+        this.parts.seed.textContent = String(this.show.seed);
         this.#showLegend();
         this.#scene.begun?.(this);
         this.#go();
@@ -216,6 +218,9 @@ export class Step {
   async #showTrace() {
     const { trace } = this.show;
     this.parts.hash.textContent = trace ? text("step.traceat", { hash: trace.hash, at: trace.at }) : "–";
+    if (!this.show.link) {
+      return;
+    }
     try {
       this.parts.lab.setAttribute("href", `lab.html#${await this.show.link()}`);
     } catch (e) {
