@@ -14,11 +14,11 @@ const ROWS = 10;
 
 /** The member status whose icon stands for a voter's state, and what the state means. */
 const STATES = {
-  ready: ["alive", "votes"],
-  starting: ["leaving", "abstains for 5 s after its start"],
-  unreachable: ["failed", "does not answer"],
-  disagrees: ["failed", "members name different voters"],
-  "clock-skew": ["suspect", "renews leases, but grants none"],
+  ready: ["alive", ""],
+  starting: ["leaving", "(abstains for 5 s)"],
+  unreachable: ["failed", ""],
+  disagrees: ["failed", "(members name different voters)"],
+  "clock-skew": ["suspect", "(renews leases, but grants none)"],
 };
 
 /** Makes the page; {element, title(), show(parts), hide()}. */
@@ -84,7 +84,7 @@ function skeleton(redraw) {
 function holderList(id, title, rule, redraw) {
   const rows = el("tbody", { id });
   const list = { rows, table: table(`${id}-title`, ["Name", "Holder", "Token", "Agreed"], rows), none: el("p", { class: "quiet" }), pager: new Pager(id, ROWS, redraw) };
-  list.element = card(`${id}-title`, title, el("span", { class: "end quiet small" }, rule), list.table, list.none, list.pager.element);
+  list.element = card(`${id}-title`, title, el("span", { class: "quiet small" }, rule), list.table, list.none, list.pager.element);
   return list;
 }
 
