@@ -187,9 +187,7 @@ public final class LeaseMoves {
 
     private Process start(List<String> lock) throws IOException {
         lock.addAll(JOB);
-        return keep(new ProcessBuilder(lock)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start());
+        return keep(new ProcessBuilder(lock).start());
     }
 
     private Process keep(Process process) {
@@ -202,7 +200,8 @@ public final class LeaseMoves {
         Thread reader = new Thread(() -> {
             try {
                 if (process.inputReader(UTF_8).readLine() == null) {
-                    throw new IOException("a lock has ended without running its command");
+                    throw new IOException("a lock has ended without running its command: "
+                            + new String(process.getErrorStream().readAllBytes(), UTF_8));
                 }
                 time.complete(System.nanoTime());
             } catch (IOException e) {

@@ -1,6 +1,5 @@
 package dev.hearsay.agent.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.Signals;
@@ -180,8 +179,7 @@ final class LockCommand extends ClientCommand {
 
     /** Waiting for a holder is this command's job. Waiting for voters is worth a line. */
     private void explain(LeaseClient leases) throws IOException, RpcException {
-        String reason =
-                new ObjectMapper().readTree(leases.list()).path("problem").asText();
+        String reason = leases.problem();
         if (!reason.isEmpty()) {
             whyWaiting = ": " + PlainText.line(reason);
             err.println("Waiting for " + what() + whyWaiting);

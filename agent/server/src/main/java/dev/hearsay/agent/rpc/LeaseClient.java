@@ -48,6 +48,11 @@ public final class LeaseClient {
         agent.send(RpcCommand.LOCK_RELEASE, map());
     }
 
+    /** Returns why no lease can be granted, or an empty text. */
+    public String problem() throws IOException, RpcException {
+        return agent.call(RpcCommand.LEASES, map()).text("Problem");
+    }
+
     /** Returns the JSON of {@code GET /v1/leases}. */
     public byte[] list() throws IOException, RpcException {
         return agent.call(RpcCommand.LEASES, map()).bytes("JSON");

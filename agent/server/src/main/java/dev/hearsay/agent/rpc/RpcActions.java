@@ -200,7 +200,8 @@ final class RpcActions {
 
     private Map<String, @Nullable Object> leases() throws RpcException {
         Leases leases = Leases.of(cluster);
-        return map("JSON", Json.bytes(LeasesBody.of(await(leases.status()), leases.claims())));
+        LeasesBody body = LeasesBody.of(await(leases.status()), leases.claims());
+        return map("JSON", Json.bytes(body), "Problem", body.problem());
     }
 
     private Map<String, @Nullable Object> stats() {
