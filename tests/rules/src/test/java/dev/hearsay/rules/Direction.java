@@ -71,6 +71,10 @@ final class Direction {
         }
         Set<String> all = new TreeSet<>(direct);
         direct.forEach(below -> all.addAll(allowed(below)));
+        if (module.equals("bench")) {
+            // The table of accuracy measures the example's trainer.
+            all.add("examples/learning");
+        }
         return all;
     }
 
