@@ -31,7 +31,6 @@ class ReleaseTest {
             "hearsay-node",
             "hearsay",
             "hearsay-cache",
-            "hearsay-learning",
             "hearsay-sim",
             "hearsay-gossipsub",
             "hearsay-gossipsub-sim",
