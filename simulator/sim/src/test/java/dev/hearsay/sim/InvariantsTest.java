@@ -82,14 +82,45 @@ class InvariantsTest {
         violates("is up and reachable", "n1", incarnation, MemberState.DEAD);
     }
 
-    @Test
-    void a_member_may_be_declared_dead_where_it_was_before_it_was_started_elsewhere_but_not_for_good() {
+    /** Has n0 declare n1 dead at its former address, where no refutation comes from. */
+    private void plantFalseVerdict(boolean damped) {
         sim.crash(1).restartElsewhere(1).run(Duration.ofMinutes(2));
         long incarnation = sim.node(0).sees("n1").incarnation();
         believe("n1", incarnation, MemberState.ALIVE);
-        assertDoesNotThrow(() -> believe("n1", incarnation, MemberState.DEAD));
+        Member dead = changed(sim.node(0).sees("n1"), incarnation, MemberState.DEAD);
+        sim.node(0).members().put(new Member(dead.claim(), dead.leaving(), damped, dead.since()));
+    }
+
+    private void keepsVerdictTooLong() {
         InvariantViolation violation = assertThrows(InvariantViolation.class, () -> sim.run(Duration.ofMinutes(2)));
-        assertTrue(violation.getMessage().contains("has kept a false verdict"), violation.getMessage());
+        assertTrue(violation.getMessage().startsWith("n0: it has kept a false verdict"), violation.getMessage());
+    }
+
+    @Test
+    void a_member_may_be_declared_dead_where_it_was_before_it_was_started_elsewhere_but_not_for_good() {
+        plantFalseVerdict(false);
+        keepsVerdictTooLong();
+    }
+
+    @Test
+    void a_false_verdict_has_a_deadline_while_less_than_a_third_of_the_packets_are_lost() {
+        plantFalseVerdict(false);
+        sim.loss(0.3);
+        keepsVerdictTooLong();
+    }
+
+    @Test
+    void a_false_verdict_has_a_deadline_again_after_heavy_loss() {
+        sim.loss(0.7).run(Duration.ofSeconds(10));
+        sim.loss(0).run(Duration.ofMinutes(3));
+        plantFalseVerdict(false);
+        keepsVerdictTooLong();
+    }
+
+    @Test
+    void a_false_verdict_on_a_damped_member_has_a_deadline() {
+        plantFalseVerdict(true);
+        keepsVerdictTooLong();
     }
 
     @Test
