@@ -3,7 +3,6 @@ package dev.hearsay.experiment.fuzz;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
-import dev.hearsay.experiment.workload.LeasesWorkload;
 import dev.hearsay.experiment.workload.WorkloadType;
 import dev.hearsay.experiment.workload.Workloads;
 import java.util.ArrayList;
@@ -68,13 +67,8 @@ public final class RandomScenario {
      */
     public static String text(long number, int most, List<String> among) {
         Dice dice = new Dice(~number);
-        // Leases have a draw of their own, so that the other numbers keep the scenarios in which they found faults.
-        WorkloadType leases = new LeasesWorkload();
-        if (among.contains(leases.key()) && new Dice(number + 1).between(1, among.size()) == 1) {
-            return RandomDeployment.text(number, most, List.of(leases));
-        }
         List<WorkloadType> types = Workloads.ALL.stream()
-                .filter(type -> among.contains(type.key()) && !type.key().equals(leases.key()))
+                .filter(type -> among.contains(type.key()))
                 .toList();
         // Workloads with long faults have several time scales to cover.
         int[] weights = IntStream.concat(
