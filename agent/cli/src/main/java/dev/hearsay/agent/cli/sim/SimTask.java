@@ -5,12 +5,11 @@ import dev.hearsay.agent.cli.UsageException;
 import dev.hearsay.experiment.compare.CompareException;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.sweep.SweepException;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
 
 /** The base of the simulator's commands. It prints a line for each mistake in the input, and exits with 1. */
 abstract class SimTask extends CliCommand {
@@ -47,15 +46,9 @@ abstract class SimTask extends CliCommand {
 
     /** Returns the file and what is wrong with it. Java's message often has only the name. */
     private static String reason(IOException e) {
-        String what = e instanceof NoSuchFileException
-                ? "there is no such file"
-                : e instanceof AccessDeniedException
-                        ? "access is denied"
-                        : e instanceof FileAlreadyExistsException ? "is there already, and no folder" : "";
-        if (e instanceof FileSystemException file) {
-            String reason = file.getReason();
-            return file.getFile() + ": " + (what.isEmpty() ? reason == null ? "failed" : reason : what);
-        }
-        return String.valueOf(e.getMessage());
+        String reason = e instanceof FileAlreadyExistsException
+                ? "it exists, and is not a folder"
+                : FileErrors.reason(e, "there is no such file");
+        return e instanceof FileSystemException failed ? failed.getFile() + ": " + reason : reason;
     }
 }
