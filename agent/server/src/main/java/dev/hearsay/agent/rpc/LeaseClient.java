@@ -48,9 +48,9 @@ public final class LeaseClient {
         agent.send(RpcCommand.LOCK_RELEASE, map());
     }
 
-    /** Returns why no lease can be granted, or an empty text. */
+    /** Returns why the voters cannot grant the name, or an empty text. */
     public String problem() throws IOException, RpcException {
-        return agent.call(RpcCommand.LEASES, map()).text("Problem");
+        return agent.call(RpcCommand.LOCK_PROBLEM, map()).text("Problem");
     }
 
     /** Returns the JSON of {@code GET /v1/leases}. */

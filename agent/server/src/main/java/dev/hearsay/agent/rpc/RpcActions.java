@@ -200,8 +200,7 @@ final class RpcActions {
 
     private Map<String, @Nullable Object> leases() throws RpcException {
         Leases leases = Leases.of(cluster);
-        LeasesBody body = LeasesBody.of(await(leases.status()), leases.claims());
-        return map("JSON", Json.bytes(body), "Problem", body.problem());
+        return map("JSON", Json.bytes(LeasesBody.of(await(leases.status()), leases.claims())));
     }
 
     private Map<String, @Nullable Object> stats() {

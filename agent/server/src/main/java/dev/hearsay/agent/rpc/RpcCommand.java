@@ -46,6 +46,7 @@ enum RpcCommand {
     LOCK_ACQUIRE("lock-acquire", true, false),
     LOCK_POLL("lock-poll", false, true),
     LOCK_RELEASE("lock-release", false, false),
+    LOCK_PROBLEM("lock-problem", false, true),
     LEASES("leases", false, true),
     MODELS_LIST("models-list", true, true),
     MODELS_FETCH("models-fetch", true, true),

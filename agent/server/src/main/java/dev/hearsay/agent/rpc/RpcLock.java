@@ -2,26 +2,32 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lease or claim that the agent holds for one client. Belongs to the session's thread.
+ * The lease or claim that the agent holds for one client. Belongs to the session's thread. Polls are answered on another,
+ * so that a release does not wait behind one.
  *
  * <ul>
  *   <li>{@code lock-acquire} takes {@code Name}, {@code Claim} and {@code Try}, and returns at once.
  *   <li>{@code lock-poll} waits briefly for a change. It answers {@code State} ({@code waiting}, {@code taken},
  *       {@code held} or {@code lost}), and if held, {@code Token} and {@code Remaining} in nanoseconds.
+ *   <li>{@code lock-problem} answers {@code Problem}: why the voters cannot grant the name, or an empty text.
  *   <li>{@code lock-release} gives it back.
  * </ul>
  *
@@ -40,12 +46,20 @@ final class RpcLock implements AutoCloseable {
     /** A claim moves fast rather than safely. A killed client's watchdog needs a few milliseconds. */
     private static final Duration CLAIM_LINGER = Duration.ofMillis(200);
 
+    private final Leases leases;
+    private final String name;
     private final CompletableFuture<?> request;
     private final CompletableFuture<Optional<? extends Grant>> outcome;
+    private final ExecutorService poller = Executors.newSingleThreadExecutor(DaemonThreads.named("rpc-lock"));
+    private CompletableFuture<?> polled = CompletableFuture.completedFuture(null);
+
+    // On the poller's thread.
     private long keepUntil = System.nanoTime();
     private boolean told;
 
-    private RpcLock(CompletableFuture<?> request) {
+    private RpcLock(Leases leases, String name, CompletableFuture<?> request) {
+        this.leases = leases;
+        this.name = name;
         this.request = request;
         this.outcome = request.thenApply(result ->
                 result instanceof Optional<?> maybe ? maybe.map(Grant.class::cast) : Optional.of((Grant) result));
@@ -56,15 +70,33 @@ final class RpcLock implements AutoCloseable {
         boolean once = body.flag("Try");
         try {
             if (body.flag("Claim")) {
-                return new RpcLock(once ? leases.tryClaim(name) : leases.claim(List.of(name)));
+                return new RpcLock(leases, name, once ? leases.tryClaim(name) : leases.claim(List.of(name)));
             }
-            return new RpcLock(once ? leases.tryHold(name) : leases.hold(name));
+            return new RpcLock(leases, name, once ? leases.tryHold(name) : leases.hold(name));
         } catch (IllegalArgumentException | IllegalStateException refused) {
             throw new RpcException(String.valueOf(refused.getMessage()));
         }
     }
 
-    Map<String, @Nullable Object> poll() throws RpcException {
+    /** Has the poll answered, once the one before it is. */
+    void poll(long seq, RpcSession.Sender client) {
+        polled.join();
+        polled = CompletableFuture.runAsync(() -> answer(seq, client), poller);
+    }
+
+    private void answer(long seq, RpcSession.Sender client) {
+        try {
+            try {
+                client.send(seq, "", awaitChange());
+            } catch (RpcException e) {
+                client.send(seq, String.valueOf(e.getMessage()), RpcCommand.LOCK_POLL.errorBody());
+            }
+        } catch (IOException gone) {
+            // The session's thread finds that out too.
+        }
+    }
+
+    private Map<String, @Nullable Object> awaitChange() throws RpcException {
         if (!awaitBriefly(outcome)) {
             return map("State", "waiting");
         }
@@ -99,19 +131,35 @@ final class RpcLock implements AutoCloseable {
         }
     }
 
-    /** Gives the name back at once. */
+    Map<String, @Nullable Object> problem() throws RpcException {
+        return map(
+                "Problem",
+                leases.voters().isEmpty()
+                        ? ""
+                        : RpcActions.await(leases.holder(name)
+                                .handle((holder, failure) -> failure == null ? "" : RpcActions.reason(failure))));
+    }
+
+    /** Gives the name back at once, which also ends a poll. Returns when that is answered. */
     void release() {
-        keepUntil = System.nanoTime();
-        close();
+        giveBackAfter(0);
+        polled.join();
+        poller.shutdown();
     }
 
     /** Gives the name back when the client can no longer count on it. */
     @Override
     public void close() {
         request.cancel(false);
-        long delay = Math.max(0, keepUntil - System.nanoTime());
+        // A poll that is under way may still promise more time.
+        poller.execute(() -> giveBackAfter(keepUntil - System.nanoTime()));
+        poller.shutdown();
+    }
+
+    private void giveBackAfter(long nanos) {
+        request.cancel(false);
         var unused = outcome.thenAcceptAsync(
                 grant -> grant.ifPresent(Grant::close),
-                CompletableFuture.delayedExecutor(delay, TimeUnit.NANOSECONDS, Runnable::run));
+                CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run));
     }
 }

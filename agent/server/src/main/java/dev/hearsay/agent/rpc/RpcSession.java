@@ -148,7 +148,7 @@ final class RpcSession {
             case SERVICES_WATCH -> subscriptions.watchServices(seq, body);
             case MODELS_FETCH -> new RpcModels(context.cluster()).fetch(body, part -> reply(seq, "", part));
             case TOPIC_FOLLOW -> subscriptions.followTopic(seq, body);
-            case LOCK_ACQUIRE, LOCK_POLL, LOCK_RELEASE -> reply(seq, "", lock(command, body));
+            case LOCK_ACQUIRE, LOCK_POLL, LOCK_PROBLEM, LOCK_RELEASE -> lock(command, seq, body);
             case STOP -> {
                 subscriptions.stop(body.number("Stop"));
                 reply(seq, "", null);
@@ -173,21 +173,23 @@ final class RpcSession {
         }
     }
 
-    private @Nullable Map<String, @Nullable Object> lock(RpcCommand command, RpcMap body)
-            throws RpcException, IOException {
+    private void lock(RpcCommand command, long seq, RpcMap body) throws RpcException, IOException {
         if (command == RpcCommand.LOCK_ACQUIRE && lock == null) {
             lock = RpcLock.acquire(Leases.of(context.cluster()), body);
             socket.setSoTimeout(RpcLock.SILENCE_MILLIS);
+            reply(seq, "", null);
         } else if (command == RpcCommand.LOCK_ACQUIRE || lock == null) {
             throw new RpcException("A connection has one lock at a time, which begins with lock-acquire");
         } else if (command == RpcCommand.LOCK_POLL) {
-            return lock.poll();
+            lock.poll(seq, this::reply);
+        } else if (command == RpcCommand.LOCK_PROBLEM) {
+            reply(seq, "", lock.problem());
         } else {
             lock.release();
             lock = null;
             socket.setSoTimeout(0);
+            reply(seq, "", null);
         }
-        return null;
     }
 
     private RpcMap nextPart(RpcDecoder decoder) throws IOException {
