@@ -3,7 +3,6 @@ package dev.hearsay.agent;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -14,8 +13,6 @@ import org.slf4j.LoggerFactory;
  * signal simply ends the process.
  */
 public final class Signals {
-    private static final Logger LOG = LoggerFactory.getLogger(Signals.class);
-
     private Signals() {}
 
     /** Calls the handler with "interrupt" for INT and "terminated" for TERM, on a thread of the JVM. */
@@ -40,7 +37,8 @@ public final class Signals {
                     .invoke(null, signal.getConstructor(String.class).newInstance(name), proxy);
         } catch (ReflectiveOperationException e) {
             Throwable why = e instanceof InvocationTargetException ? e.getCause() : e;
-            LOG.debug("cannot hear the signal {}", name, why);
+            // A short command has no other reason to load the logging library.
+            LoggerFactory.getLogger(Signals.class).debug("cannot hear the signal {}", name, why);
         }
     }
 }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.hearsay.agent.UserLocale;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -22,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * ways: as descendants, and on Linux by a variable that they inherit, which also finds those whose parent has exited.
  *
  * <p>This JVM may itself be killed or stopped. So a watchdog in a shell kills the command when its input ends, or stays
- * silent for longer than the last line allowed.
+ * silent for longer than the last line allowed. It starts ahead of the command, which then need not wait for it.
  */
 final class GuardedProcess implements AutoCloseable {
     private static final String MARK = "HEARSAY_LOCK_ID";
@@ -30,7 +29,7 @@ final class GuardedProcess implements AutoCloseable {
     /** Each line has whole seconds, which old shells need, and the known processes. */
     private static final String WATCHDOG = """
             trap '' HUP INT QUIT TERM TSTP
-            seconds=3
+            read -r seconds && [ "$seconds" != done ] || exit
             while read -r -t "$seconds" next known; do
                 [ "$next" = done ] && exit
                 seconds=$next pids=$known
@@ -45,35 +44,35 @@ final class GuardedProcess implements AutoCloseable {
     /** Listing the descendants reads all of the machine's processes. */
     private static final long LOOK_EVERY_NANOS = 250_000_000;
 
-    private final long token;
-    private final String id;
+    private final String id = ProcessHandle.current().pid() + "-" + System.currentTimeMillis() + ".";
+    private final String entry = MARK + "=" + id;
     private final Set<ProcessHandle> family = new LinkedHashSet<>();
-    private final @Nullable Process watchdog;
+    private @Nullable Process watchdog;
     private @Nullable Process process;
     private long lookedAt = System.nanoTime() - LOOK_EVERY_NANOS;
     private boolean signalled;
 
-    GuardedProcess(long token, PrintStream err) {
-        this.token = token;
-        this.id = token + "-" + ProcessHandle.current().pid() + ".";
-        this.watchdog = startWatchdog(id, err);
-    }
-
-    private static @Nullable Process startWatchdog(String id, PrintStream err) {
-        ProcessBuilder builder = new ProcessBuilder("bash", "-c", WATCHDOG, "hearsay-lock-watchdog", MARK + "=" + id)
+    /** Starts the watchdog, unless it runs. Returns false if there is no bash. */
+    boolean startWatchdog() {
+        if (watchdog != null && watchdog.isAlive()) {
+            return true;
+        }
+        ProcessBuilder builder = new ProcessBuilder("bash", "-c", WATCHDOG, "hearsay-lock-watchdog", entry)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         // An outer lock must not kill this watchdog before it has done its work.
         builder.environment().keySet().retainAll(List.of("PATH"));
         try {
-            return builder.start();
+            watchdog = builder.start();
+            return true;
         } catch (IOException e) {
-            err.println("Warning: there is no bash, so the command will run on if this process is killed or stopped");
-            return null;
+            return false;
         }
     }
 
-    synchronized void start(List<String> command) throws IOException {
+    /** Starts the command, which may run for so long unless {@link #allow} follows. It must be at least a second. */
+    synchronized void start(List<String> command, long token, long nanos) throws IOException {
+        tell(Long.toString(TimeUnit.NANOSECONDS.toSeconds(nanos)));
         ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
         UserLocale.restore(builder.environment());
         builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
@@ -154,7 +153,7 @@ final class GuardedProcess implements AutoCloseable {
     private void findAll() {
         findDescendants();
         ProcessHandle.allProcesses()
-                .filter(each -> read(each, "environ").contains(MARK + "=" + id))
+                .filter(each -> read(each, "environ").contains(entry))
                 .forEach(family::add);
     }
 

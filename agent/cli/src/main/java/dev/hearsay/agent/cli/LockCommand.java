@@ -53,6 +53,8 @@ final class LockCommand extends ClientCommand {
 
     private static final int LOST = 76;
     private static final int CANNOT_START = 127;
+    private static final int INTERRUPTED = 130;
+    private static final int TERMINATED = 143;
 
     /** Between TERM and KILL. */
     private static final long GRACE_NANOS = 1_000_000_000;
@@ -85,7 +87,9 @@ final class LockCommand extends ClientCommand {
 
     private long timeoutNanos = Long.MAX_VALUE;
 
-    private final CompletableFuture<Void> decided = new CompletableFuture<>();
+    /** Completes when the wait is over: with the exit code if a signal has ended it. */
+    private final CompletableFuture<@Nullable Integer> decided = new CompletableFuture<>();
+
     private volatile @Nullable Promise promise;
     private volatile @Nullable String problem;
     private volatile boolean taken;
@@ -125,20 +129,20 @@ final class LockCommand extends ClientCommand {
     int run(RpcClient agent) throws IOException {
         LeaseClient leases = new LeaseClient(agent);
         DaemonThreads.named("lock").newThread(() -> follow(leases)).start();
-        decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS).join();
-        Promise granted = promise;
-        if (granted == null && problem != null) {
-            throw new IOException(problem);
-        } else if (granted == null) {
-            err.println(
-                    taken
-                            ? "Not running the command: " + what() + " has a holder"
-                            : "Not running the command: " + what() + " was not granted within " + timeoutFlag
-                                    + whyWaiting);
-            return NOT_ACQUIRED;
-        }
-        try {
-            return supervise(granted);
+        var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
+        // All that can be prepared is, while another may still hold the name.
+        try (GuardedProcess process = new GuardedProcess()) {
+            Signals.listen(signal -> {
+                process.passSignal();
+                decided.complete(signal.equals("interrupt") ? INTERRUPTED : TERMINATED);
+            });
+            process.startWatchdog();
+            Integer signalled = decided.join();
+            Promise granted = promise;
+            if (signalled != null) {
+                return signalled;
+            }
+            return granted == null ? giveUp() : supervise(process, granted);
         } finally {
             try {
                 leases.release();
@@ -146,6 +150,15 @@ final class LockCommand extends ClientCommand {
                 // The lease runs out by itself.
             }
         }
+    }
+
+    private int giveUp() throws IOException {
+        if (problem != null) {
+            throw new IOException(problem);
+        }
+        String why = taken ? " has a holder" : " was not granted within " + timeoutFlag + whyWaiting;
+        err.println("Not running the command: " + what() + why);
+        return NOT_ACQUIRED;
     }
 
     /** Asks for the name, and keeps the {@link #promise} current. */
@@ -186,32 +199,33 @@ final class LockCommand extends ClientCommand {
         }
     }
 
-    private int supervise(Promise first) throws IOException {
+    private int supervise(GuardedProcess process, Promise first) throws IOException {
+        // Again, in case somebody has killed it during a long wait.
+        if (!process.startWatchdog()) {
+            err.println("Warning: there is no bash, so the command will run on if this process is killed or stopped");
+        }
         if (!safe()) {
             err.println("Error: " + what() + " ended before the command could start");
             return LOST;
         }
-        try (GuardedProcess process = new GuardedProcess(first.token(), err)) {
-            Signals.listen(signal -> process.passSignal());
-            try {
-                process.start(words.subList(1, words.size()));
-            } catch (IOException e) {
-                err.println("Error: " + PlainText.line(String.valueOf(e.getMessage())));
-                return CANNOT_START;
-            }
-            while (process.isAlive() && safe()) {
-                process.allow(nanosLeft() - MARGIN_NANOS / 2);
-                process.await(TICK_MILLIS);
-            }
-            // If this process was stopped, the watchdog has ended the command.
-            boolean lost = process.isAlive() || nanosLeft() < GRACE_NANOS + MARGIN_NANOS;
-            if (lost) {
-                String why = problem != null ? problem : "it has not been renewed in time";
-                err.println("Error: ending the command, because " + what() + " is not safe any more: " + why);
-            }
-            int code = process.end(Math.min(GRACE_NANOS, nanosLeft() - MARGIN_NANOS));
-            return lost ? LOST : code;
+        try {
+            process.start(words.subList(1, words.size()), first.token(), nanosLeft() - MARGIN_NANOS / 2);
+        } catch (IOException e) {
+            err.println("Error: " + PlainText.line(String.valueOf(e.getMessage())));
+            return CANNOT_START;
         }
+        while (process.isAlive() && safe()) {
+            process.allow(nanosLeft() - MARGIN_NANOS / 2);
+            process.await(TICK_MILLIS);
+        }
+        // If this process was stopped, the watchdog has ended the command.
+        boolean lost = process.isAlive() || nanosLeft() < GRACE_NANOS + MARGIN_NANOS;
+        if (lost) {
+            String why = problem != null ? problem : "it has not been renewed in time";
+            err.println("Error: ending the command, because " + what() + " is not safe any more: " + why);
+        }
+        int code = process.end(Math.min(GRACE_NANOS, nanosLeft() - MARGIN_NANOS));
+        return lost ? LOST : code;
     }
 
     /** Returns whether there is still time to end the command in order. */

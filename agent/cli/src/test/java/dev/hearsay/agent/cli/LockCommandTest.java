@@ -176,6 +176,37 @@ class LockCommandTest {
         assertEquals(3, lock.waitFor(), output());
     }
 
+    @Test
+    void aWatchdogThatDiesDuringTheWaitIsReplaced() throws Exception {
+        Lease first = leases().hold("replaced").get();
+        Process lock = lock(voter.rpcFlag(), "replaced", "--", "sh", "-c", STUBBORN);
+        ProcessHandle watchdog = awaitWatchdog(lock);
+        watchdog.destroyForcibly();
+        Await.until("the watchdog is gone", Duration.ofMinutes(1), () -> !watchdog.isAlive());
+        first.close();
+        List<String> pids = awaitPids(3);
+        lock.destroyForcibly();
+        Await.until("the command ends", Duration.ofMinutes(1), () -> pids.stream().noneMatch(LockCommandTest::runs));
+    }
+
+    @Test
+    void termEndsTheWait() throws Exception {
+        try (Lease first = leases().hold("wait").get()) {
+            Process lock = lock(voter.rpcFlag(), first.name(), "--", "echo", "ran");
+            String watchdog = Long.toString(awaitWatchdog(lock).pid());
+            lock.toHandle().destroy();
+            assertEquals(143, lock.waitFor(), output());
+            assertEquals("", output());
+            Await.until("the watchdog ends", Duration.ofMinutes(1), () -> !runs(watchdog));
+        }
+    }
+
+    private static ProcessHandle awaitWatchdog(Process lock) {
+        Await.until("the watchdog runs", Duration.ofMinutes(1), () -> lock.children()
+                .anyMatch(child -> child.info().command().orElse("").endsWith("bash")));
+        return lock.children().findFirst().orElseThrow();
+    }
+
     private static void assertSays(String part, String output) {
         assertTrue(output.contains(part), output);
     }
