@@ -134,6 +134,7 @@ public final class Board implements AutoCloseable {
             @Override
             public void onChange(StateChange change) {
                 if (change.collection().startsWith(ItemMap.PREFIX)) {
+                    graph.onChange(change);
                     changed();
                 }
             }

@@ -2,16 +2,18 @@ package dev.hearsay.agent.tasks;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
+import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.state.KeyText;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** A shared map of items. Every read sees the present state, but decodes only what has changed. Not thread-safe. */
@@ -19,13 +21,12 @@ final class ItemMap {
     /** How the names of all the board's maps, facts, requests and claims begin. */
     static final String PREFIX = "hearsay.board/";
 
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared or handed out.
-    private record Decoded(byte[] bytes, @Nullable Item item) {}
+    private record Decoded(String key, Bytes value, @Nullable Item item) {}
 
     private final State state;
     private final String name;
     private final State.SharedMap<byte[]> map;
-    private final Map<String, Decoded> decoded = new HashMap<>();
+    private final Map<Bytes, Decoded> decoded = new ConcurrentHashMap<>();
     private int unreadable;
 
     ItemMap(State state, String name) {
@@ -41,23 +42,40 @@ final class ItemMap {
 
     /** Returns all readable items, ordered by key. */
     Map<String, Item> all() {
-        Map<String, byte[]> present = state.snapshot().map(name);
-        Map<String, Item> items = new LinkedHashMap<>();
-        present.forEach((key, bytes) -> {
-            Decoded known = decoded.get(key);
-            if (known == null || !Arrays.equals(known.bytes, bytes)) {
-                known = new Decoded(bytes, Item.decode(bytes));
-                decoded.put(key, known);
-            }
+        List<StateView.Item> present = page("");
+        Map<String, Item> items = new LinkedHashMap<>(2 * present.size());
+        for (StateView.Item entry : present) {
+            Decoded known = decode(entry.key(), entry.value());
             if (known.item != null) {
-                items.put(key, known.item);
+                items.put(known.key, known.item);
             }
-        });
+        }
         if (decoded.size() > present.size()) {
-            decoded.keySet().retainAll(present.keySet());
+            decoded.values().removeIf(known -> !items.containsKey(known.key));
         }
         unreadable = present.size() - items.size();
         return items;
+    }
+
+    /** Decodes an item as it arrives, so that no read has thousands to do. Any thread. */
+    void onChange(StateChange change) {
+        Bytes value = change.after();
+        if (value != null && change.collection().equals(name)) {
+            decode(change.key(), value);
+        }
+    }
+
+    private Decoded decode(Bytes key, Bytes value) {
+        Decoded known = decoded.get(key);
+        if (known == null || !known.value.equals(value)) {
+            known = new Decoded(KeyText.text(key), value, Item.decode(value.toArray()));
+            decoded.put(key, known);
+        }
+        return known;
+    }
+
+    private List<StateView.Item> page(String prefix) {
+        return state.snapshot().page(StateType.MAP, name, Bytes.of(prefix), null, Integer.MAX_VALUE);
     }
 
     /** Returns how many items the last {@link #all} skipped. */
@@ -67,9 +85,7 @@ final class ItemMap {
 
     /** Returns the keys that begin so, also those of unreadable items. */
     List<String> keys(String prefix) {
-        return state.snapshot().page(StateType.MAP, name, Bytes.of(prefix), null, Integer.MAX_VALUE).stream()
-                .map(item -> item.key().text())
-                .toList();
+        return page(prefix).stream().map(item -> item.key().text()).toList();
     }
 
     /** Returns the readable items whose keys begin so. */

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.tasks;
 
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateChange;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -33,6 +34,12 @@ final class TaskGraph {
     /** Returns an id as the board spells it. */
     static String id(String text) {
         return Texts.cut(text.strip().toLowerCase(Locale.ROOT), 100);
+    }
+
+    /** Prepares the next read. Any thread. */
+    void onChange(StateChange change) {
+        tasks.onChange(change);
+        results.onChange(change);
     }
 
     @Nullable Item find(String id) {
