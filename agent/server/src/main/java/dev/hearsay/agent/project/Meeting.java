@@ -69,10 +69,12 @@ final class Meeting {
         return true;
     }
 
+    /** A join begins a comparison, and one that is asked for meanwhile would wait for the next tick. So that ends first. */
     private CompletableFuture<Void> meet(Sibling sibling) {
         return cluster.join(sibling.address())
                 .thenApply(JoinResult::orThrow)
-                .thenCompose(joined -> cluster.state().caughtUp(sibling.name()));
+                .thenCompose(joined -> cluster.state().caughtUp())
+                .thenCompose(first -> cluster.state().caughtUp(sibling.name()));
     }
 
     /** Returns whether all have succeeded within that time. If not, the time has passed. */
