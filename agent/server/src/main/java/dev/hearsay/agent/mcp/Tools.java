@@ -4,6 +4,7 @@ import static dev.hearsay.agent.lean.JsonValues.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.agent.tasks.Refusal;
@@ -11,9 +12,11 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +30,9 @@ public final class Tools {
     private final CompletableFuture<Board> board;
     private final UnaryOperator<String> paths;
     private final boolean readOnly;
+
+    /** Requests that wait for the board resume in any order, and only the first may name its client. */
+    private final AtomicReference<@Nullable String> firstClient = new AtomicReference<>();
 
     /**
      * Offers a board. Calls wait until it is there, so a client can connect while the member still starts.
@@ -47,9 +53,10 @@ public final class Tools {
 
     /** Lists this member among the assistants, as soon as the board is there. */
     CompletableFuture<Board> introduce(String client) {
+        String first = Objects.requireNonNullElse(firstClient.compareAndExchange(null, client), client);
         return readOnly
                 ? board
-                : board.thenCompose(open -> open.introduce(client).thenApply(done -> open));
+                : board.thenCompose(open -> open.introduce(first).thenApply(done -> open));
     }
 
     /**
@@ -82,8 +89,7 @@ public final class Tools {
     }
 
     private static String explain(Throwable failure, CompletableFuture<?> cancelled) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Causes.unwrap(failure);
         if (cause instanceof Refusal) {
             return String.valueOf(cause.getMessage());
         }

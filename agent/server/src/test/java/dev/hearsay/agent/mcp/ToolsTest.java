@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.mcp.Session.Said;
+import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Codec;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.sim.cluster.SimulatedClusters;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -282,6 +284,19 @@ class ToolsTest {
                         Arrays.stream(Tool.values()).map(Tool::definition).toList())
                 .length;
         assertTrue(bytes < 4 * 1_500, bytes + " bytes");
+    }
+
+    @Test
+    void aCallThatComesWhileTheMemberStartsKeepsTheNameFromTheHandshake() {
+        SimulatedClusters alone = SimulatedClusters.of(1).start();
+        Session session = new Session(alone, 0, false);
+        CompletableFuture<Board> starting = new CompletableFuture<>();
+        Tools tools = new Tools(starting, path -> path, false);
+        var both = CompletableFuture.allOf(
+                tools.introduce("editor"), tools.call(Tool.STATUS, Map.of(), "", session.cancelled));
+        starting.complete(session.board);
+        alone.await(both, Duration.ofSeconds(1));
+        assertEquals("editor", session.call("status").at("/members/0/untrusted_client").asText());
     }
 
     @Test
