@@ -64,7 +64,7 @@ public final class A2aCards {
         try {
             cluster.state().fact(FACT, read(file)).join();
         } catch (CompletionException | IOException e) {
-            String cause = (e instanceof CompletionException && e.getCause() != null ? e.getCause() : e).getMessage();
+            String cause = Causes.unwrap(e).getMessage();
             throw new HearsayException("cannot publish the A2A card " + file + ": " + cause, e);
         }
     }

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.HearsayException;
+import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.Setting;
@@ -128,7 +129,7 @@ abstract class ProjectCommand extends PlainCommand {
         } catch (IOException | HearsayException | IllegalArgumentException e) {
             return fail(e.getMessage());
         } catch (CompletionException e) {
-            return fail((e.getCause() == null ? e : e.getCause()).getMessage());
+            return fail(Causes.unwrap(e).getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;

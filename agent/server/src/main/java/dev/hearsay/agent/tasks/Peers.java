@@ -1,5 +1,6 @@
 package dev.hearsay.agent.tasks;
 
+import dev.hearsay.agent.Causes;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
@@ -9,7 +10,6 @@ import dev.hearsay.api.message.UnsupportedMemberException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +78,7 @@ final class Peers {
     }
 
     private static boolean hasNoBoard(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Causes.unwrap(failure);
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
