@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExampleConfigTest {
     /** What an example cannot have on every machine: an interface, a file that exists, or another setting beside it. */
     private static final Set<Setting> OF_THE_MACHINE =
-            Set.of(Setting.IFACE, Setting.MDNS_IFACE, Setting.KEYRING_FILE, Setting.HTTP_TOKEN_FILE, Setting.A2A_CARD);
+            Set.of(Setting.IFACE, Setting.MDNS_IFACE, Setting.KEYRING_FILE, Setting.HTTP_TOKEN_FILE);
 
     @TempDir
     private Path dir;
@@ -60,7 +60,8 @@ class ExampleConfigTest {
         String used = line(setting).matcher(text).replaceFirst("$1");
         used = setting.key().startsWith("mdns.") ? used.replaceFirst("(?m)^#mdns:", "mdns:") : used;
         assertFalse(used.equals(text), "there is a line to use");
-        read(used);
+        Path card = Files.writeString(dir.resolve("card.json"), "{\"name\": \"a\", \"url\": \"http://a.example\"}");
+        read(used.replace("/etc/hearsay/agent-card.json", card.toString()));
     }
 
     @Test
