@@ -26,9 +26,10 @@ record Tensor(String name, DType type, List<Long> shape, long begin, long end) {
         return "tensor '" + printable(name) + "'";
     }
 
+    /** Cuts a text, and hides the characters that move the cursor, end a line, or reorder what follows. */
     static String printable(String text) {
         String start = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
-        return start.replaceAll("\\p{Cc}", "?");
+        return start.replaceAll("[\\p{Cc}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]", "?");
     }
 
     static IllegalArgumentException invalid(String name, String cause) {

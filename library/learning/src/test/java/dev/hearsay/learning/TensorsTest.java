@@ -59,6 +59,7 @@ class TensorsTest {
             {'a':{'dtype':'F32','shape':[2.0],'data_offsets':[0,8]}}                   | 8 | tensor 'a' needs a list
             {'a':{'dtype':'F32','shape':[2]}}                                          | 8 | tensor 'a' needs a dtype, a shape and two
             {'a\\nb':7}                                                                | 0 | tensor 'a?b' needs a dtype
+            {'a\\u2028b\\u202ec':7}                                                    | 0 | tensor 'a?b?c' needs a dtype
             {'a':{'dtype':'U8','shape':[0],'data_offsets':[0,0]},'a':{'dtype':'U8','shape':[0],'data_offsets':[0,0]}} | 0 | tensor 'a' is listed twice
             []                                                                         | 0 | not a JSON object
             {}{}                                                                       | 0 | goes on after the JSON object
