@@ -74,7 +74,7 @@ final class PyTorchRun implements AutoCloseable {
                     "-http-addr=" + address(HTTP_PORT, member),
                     "-stop-with-parent"));
             if (member > 0) {
-                command.add("-join=" + address(GOSSIP_PORT, 0));
+                command.add("-retry-join=" + address(GOSSIP_PORT, 0));
             }
             agents.add(start(new ProcessBuilder(command)
                     .redirectErrorStream(true)
