@@ -6,6 +6,8 @@ import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.config.Config;
 import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.ListenerConfig;
+import com.hazelcast.core.EntryAdapter;
+import com.hazelcast.core.EntryEvent;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 
@@ -13,6 +15,7 @@ import com.hazelcast.core.HazelcastInstance;
 final class HazelcastMember implements Peer {
     private static final int PORTS = 25_700;
     private static final String TOPIC = "news";
+    private static final String MAP = "state";
 
     private final HazelcastInstance instance;
 
@@ -46,6 +49,21 @@ final class HazelcastMember implements Peer {
     @Override
     public void say(String text) {
         instance.<String>getTopic(TOPIC).publish(text);
+    }
+
+    @Override
+    public void watchMap(Witness witness) {
+        instance.<String, String>getReplicatedMap(MAP).addEntryListener(new EntryAdapter<>() {
+            @Override
+            public void entryAdded(EntryEvent<String, String> event) {
+                witness.heard(event.getValue());
+            }
+        });
+    }
+
+    @Override
+    public void put(String key, String value) {
+        instance.getReplicatedMap(MAP).put(key, value);
     }
 
     @Override

@@ -22,14 +22,11 @@ public final class PeerHost {
 
     /** Arguments: the system, the seed's number, and the numbers of this process's members: first, and last included. */
     public static void main(String[] args) throws Exception {
-        Peer.Starter starter = SYSTEMS.get(args[0]);
-        if (starter == null) {
-            throw new IllegalArgumentException("no system " + args[0] + ", only " + SYSTEMS.keySet());
-        }
+        Peer.Starter starter = starter(args[0]);
         int seed = Integer.parseInt(args[1]);
         List<Peer> members = new ArrayList<>();
         for (int i = Integer.parseInt(args[2]); i <= Integer.parseInt(args[3]); i++) {
-            members.add(starter.start(i, seed, new Witness("n" + i)));
+            members.add(starter.start(i, seed, new Witness.Printing("n" + i)));
         }
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -37,5 +34,13 @@ public final class PeerHost {
         }
         members.forEach(Peer::close);
         System.exit(0);
+    }
+
+    static Peer.Starter starter(String system) {
+        Peer.Starter starter = SYSTEMS.get(system);
+        if (starter == null) {
+            throw new IllegalArgumentException("no system " + system + ", only " + SYSTEMS.keySet());
+        }
+        return starter;
     }
 }

@@ -1,26 +1,32 @@
 package dev.hearsay.peers;
 
-/** Prints what one member sees, a line each: {@code n1 alive n2}, {@code n1 failed n2}, {@code n1 heard text}. */
-final class Witness {
-    private final String member;
+/** Is told what one member sees. */
+interface Witness {
+    void heard(String text);
 
-    Witness(String member) {
-        this.member = member;
-    }
+    default void alive(String subject) {}
 
-    void alive(String subject) {
-        print("alive", subject);
-    }
+    default void failed(String subject) {}
 
-    void failed(String subject) {
-        print("failed", subject);
-    }
+    /** Prints a line for each: {@code n1 alive n2}, {@code n1 failed n2}, {@code n1 heard text}. */
+    record Printing(String member) implements Witness {
+        @Override
+        public void alive(String subject) {
+            print("alive", subject);
+        }
 
-    void heard(String text) {
-        print("heard", text);
-    }
+        @Override
+        public void failed(String subject) {
+            print("failed", subject);
+        }
 
-    private void print(String verb, String what) {
-        System.out.println(member + " " + verb + " " + what);
+        @Override
+        public void heard(String text) {
+            print("heard", text);
+        }
+
+        private void print(String verb, String what) {
+            System.out.println(member + " " + verb + " " + what);
+        }
     }
 }

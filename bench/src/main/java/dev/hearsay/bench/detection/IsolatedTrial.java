@@ -28,15 +28,18 @@ final class IsolatedTrial {
     }
 
     static IsolatedTrial start(PeerSystem system) throws IOException {
+        return new IsolatedTrial(
+                system, system.version(), isolate(LoopbackAgent.java(Trial.class.getName(), system.argument())));
+    }
+
+    /** Starts a program in a network namespace of its own. */
+    static Process isolate(List<String> program) throws IOException {
         List<String> command =
                 new ArrayList<>(List.of("unshare", "--map-root-user", "--net", "sh", "-c", NETWORK, "sh"));
-        command.addAll(LoopbackAgent.java(Trial.class.getName(), system.argument()));
-        return new IsolatedTrial(
-                system,
-                system.version(),
-                new ProcessBuilder(command)
-                        .redirectError(ProcessBuilder.Redirect.INHERIT)
-                        .start());
+        command.addAll(program);
+        return new ProcessBuilder(command)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
     }
 
     /** Waits until the step is done. A trial that fails skips all further steps, so that the others can finish. */
@@ -46,7 +49,7 @@ final class IsolatedTrial {
         }
         try {
             process.outputWriter(StandardCharsets.UTF_8).append(step + "\n").flush();
-            for (String line = readLine(); !line.isEmpty(); line = readLine()) {
+            for (String line = readLine(process); !line.isEmpty(); line = readLine(process)) {
                 String[] words = line.split(" ");
                 add(Figure.valueOf(words[0]), Double.parseDouble(words[1]));
             }
@@ -56,7 +59,7 @@ final class IsolatedTrial {
         }
     }
 
-    private String readLine() throws IOException {
+    static String readLine(Process process) throws IOException {
         String line = process.inputReader(StandardCharsets.UTF_8).readLine();
         if (line == null) {
             throw new IOException("its process has ended");

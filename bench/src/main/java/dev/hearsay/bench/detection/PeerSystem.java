@@ -1,12 +1,14 @@
 package dev.hearsay.bench.detection;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.bench.events.Stopwatch;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +27,9 @@ enum PeerSystem {
 
     private static final String NETWORK = "127.93.73";
     private static final Path BUILT = Path.of("bench/peers/target");
+    private static final String THEIRS = BUILT + "/classes" + File.pathSeparator + BUILT + "/lib/*";
+    private static final String JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     final String title;
     final String settings;
@@ -82,17 +87,36 @@ enum PeerSystem {
     /** With its own libraries, which would not go together with ours. */
     private List<String> theirs(int first, int last) {
         return List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                JAVA,
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
                 "-Djava.net.preferIPv4Stack=true",
                 "-cp",
-                BUILT + "/classes" + File.pathSeparator + BUILT + "/lib/*",
+                THEIRS,
                 "dev.hearsay.peers.PeerHost",
                 argument(),
                 "1",
                 String.valueOf(first),
                 String.valueOf(last));
+    }
+
+    /** The command that runs a {@link Stopwatch} with so many members. All get the heap of {@code bench/run events}. */
+    List<String> stopwatch(int size) {
+        List<String> command = new ArrayList<>(List.of(JAVA, "-Xms2g", "-Xmx2g", "-Xmn1g", "-XX:+UseParallelGC"));
+        String ours = System.getProperty("java.class.path");
+        if (this == HEARSAY) {
+            command.addAll(List.of("-cp", ours, Stopwatch.class.getName()));
+        } else {
+            command.addAll(List.of(
+                    "-Djava.net.preferIPv4Stack=true",
+                    "-Dhazelcast.logging.type=none",
+                    "-cp",
+                    THEIRS + File.pathSeparator + ours,
+                    "dev.hearsay.peers.PeerStopwatch",
+                    argument()));
+        }
+        command.add(String.valueOf(size));
+        return command;
     }
 
     /** The version that is installed. */

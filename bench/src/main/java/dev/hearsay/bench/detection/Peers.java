@@ -24,7 +24,7 @@ public final class Peers {
     private static final int MAX_RUNS = 40;
 
     /** Until young members have ended what they do only at first. */
-    private static final int YOUNG_SECONDS = 40;
+    static final int YOUNG_SECONDS = 40;
 
     /** For suspended members to catch up. */
     private static final int RESUME_MILLIS = 600;
@@ -65,7 +65,7 @@ public final class Peers {
             together(trial -> repeat(runs, trial, Step.IDLE));
             for (int run = 0; run < runs; run++) {
                 for (IsolatedTrial trial : trials) {
-                    timeMessage(trial);
+                    timeMessage(trial, trials);
                 }
             }
             together(this::timeTimeouts);
@@ -76,7 +76,7 @@ public final class Peers {
     }
 
     /** The others stand still for one message only, far less than any failure detector's timeout. */
-    private void timeMessage(IsolatedTrial trial) throws IOException, InterruptedException {
+    static void timeMessage(IsolatedTrial trial, List<IsolatedTrial> trials) throws IOException, InterruptedException {
         List<ProcessHandle> others = trials.stream()
                 .filter(other -> !other.equals(trial))
                 .flatMap(IsolatedTrial::members)

@@ -22,8 +22,13 @@ final class Arrivals implements Consumer<Bytes> {
     /** A member hears the event with that payload now. */
     @Override
     public void accept(Bytes payload) {
+        heard(payload.text());
+    }
+
+    /** A member hears the event with that number now. */
+    void heard(String number) {
         long now = System.nanoTime();
-        heard(Integer.parseInt(payload.text()), now);
+        heard(Integer.parseInt(number), now);
     }
 
     private synchronized void heard(int number, long now) {

@@ -36,7 +36,7 @@ public final class EventSpeed {
         for (int size : sizes.isEmpty() ? List.of(20, 100, 1_000) : sizes) {
             if (size > 0) {
                 Arrivals arrivals = new Arrivals(size);
-                measure(new OneJvm(size, arrivals, OneJvm.Carrier.EVENTS), arrivals);
+                measure(new OneJvm(size, arrivals, Carrier.EVENTS), arrivals);
             }
         }
         for (boolean serf : new boolean[] {false, true}) {

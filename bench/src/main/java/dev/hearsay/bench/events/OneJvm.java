@@ -2,6 +2,8 @@ package dev.hearsay.bench.events;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.UserEvent;
 import dev.hearsay.bench.Loopback;
 import dev.hearsay.core.Bytes;
 import java.util.Map;
@@ -13,12 +15,6 @@ final class OneJvm implements Members {
 
     /** Writes go to so many keys in turn. */
     private static final int KEYS = 10_000;
-
-    /** What carries the numbers. */
-    enum Carrier {
-        EVENTS,
-        WRITES
-    }
 
     private final Carrier carrier;
     private final int size;
@@ -59,20 +55,22 @@ final class OneJvm implements Members {
                     arrivals.accept(value);
                 }
             });
-            node.onUserEvent(event -> {
-                if (event.name().equals(EVENT)) {
-                    arrivals.accept(event.payload());
-                }
-            });
+            node.listen(new Hearing());
         }
     }
 
     @Override
-    @SuppressWarnings("FutureReturnValueIgnored") // An event that was not taken does not arrive.
     public void fire(int member, long number) {
+        fire(carrier, member, number);
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // An event that was not taken does not arrive.
+    void fire(Carrier by, int member, long number) {
         Cluster node = nodes.nodes().get(member);
-        if (carrier == Carrier.EVENTS) {
+        if (by == Carrier.EVENTS) {
             node.event(EVENT, Arrivals.payload(number));
+        } else if (by == Carrier.TAGS) {
+            node.tag(EVENT, Long.toString(number));
         } else {
             node.state().map(EVENT, Codec.BYTES).put("key-" + number % KEYS, Arrivals.payload(number));
         }
@@ -86,5 +84,22 @@ final class OneJvm implements Members {
     @Override
     public void close() {
         nodes.close();
+    }
+
+    private final class Hearing implements Cluster.Listener {
+        @Override
+        public void onEvent(MemberEvent event) {
+            String tag = event.member().tags().get(EVENT);
+            if (event.kind() == MemberEvent.Kind.UPDATED && tag != null) {
+                arrivals.accept(Bytes.of(tag));
+            }
+        }
+
+        @Override
+        public void onUserEvent(UserEvent event) {
+            if (event.name().equals(EVENT)) {
+                arrivals.accept(event.payload());
+            }
+        }
     }
 }

@@ -68,8 +68,8 @@ public final class Throughput {
         this.seconds = seconds;
         Consumer<Bytes> count = payload -> arrivals.increment();
         this.members = switch (kind) {
-            case "events" -> new OneJvm(MEMBERS, count, OneJvm.Carrier.EVENTS).encrypted();
-            case "writes" -> new OneJvm(MEMBERS, count, OneJvm.Carrier.WRITES).encrypted();
+            case "events" -> new OneJvm(MEMBERS, count, Carrier.EVENTS).encrypted();
+            case "writes" -> new OneJvm(MEMBERS, count, Carrier.WRITES).encrypted();
             case "serf" -> new Agents(true, "127.93.84", MEMBERS, count);
             default -> new Agents(false, "127.93.83", MEMBERS, count);
         };

@@ -1,0 +1,67 @@
+package dev.hearsay.bench.events;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.function.Consumer;
+
+/**
+ * Times news among members of any system that share this JVM. It prints an empty line when they have started. For each
+ * {@link Carrier} on its standard input it has another member send, and prints the milliseconds until all listeners were called.
+ */
+public final class Stopwatch {
+    private static final long BOUND_MILLIS = 60_000;
+
+    private Stopwatch() {}
+
+    /** Starts members, whose listeners pass on each number that they hear. */
+    public interface Starter {
+        Sender start(Consumer<String> heard) throws Exception;
+    }
+
+    /** Has a member, counted from 0, send a number to all, itself included. */
+    public interface Sender {
+        void send(Carrier carrier, int member, int number) throws Exception;
+    }
+
+    /** Runs our nodes. The argument is their number. */
+    public static void main(String[] args) throws Exception {
+        int size = Integer.parseInt(args[0]);
+        run(size, heard -> {
+            OneJvm nodes = new OneJvm(size, payload -> heard.accept(payload.text()), Carrier.EVENTS);
+            nodes.start();
+            return nodes::fire;
+        });
+    }
+
+    /** Runs so many members, and ends the JVM when its standard input ends. */
+    public static void run(int size, Starter starter) throws Exception {
+        PrintStream answers = System.out;
+        System.setOut(new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8));
+        Arrivals arrivals = new Arrivals(size);
+        try {
+            Sender sender = starter.start(arrivals::heard);
+            answers.println();
+            BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            int number = 0;
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Carrier carrier = Carrier.valueOf(line);
+                long began = System.nanoTime();
+                sender.send(carrier, number * 7 % size, number);
+                long last = arrivals.await(number, BOUND_MILLIS);
+                if (last < 0) {
+                    throw new IOException(carrier + " reached " + arrivals.count(number) + " of " + size);
+                }
+                answers.println((last - began) / 1e6);
+                number++;
+            }
+        } catch (IOException | RuntimeException e) {
+            System.err.println("not measured: " + e);
+            System.exit(1);
+        }
+        System.exit(0);
+    }
+}
