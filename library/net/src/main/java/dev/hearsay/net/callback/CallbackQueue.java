@@ -13,6 +13,25 @@ final class CallbackQueue extends LinkedBlockingQueue<Runnable> {
     /** The latest first, whose caches are warm. A semaphore would wake a second thread along with each. */
     private final Deque<Thread> sleepers = new ConcurrentLinkedDeque<>();
 
+    private final long longestSleepNanos;
+    private volatile Runnable unattended = () -> {};
+
+    CallbackQueue(long longestSleepNanos) {
+        this.longestSleepNanos = longestSleepNanos;
+    }
+
+    /** Sets what to do when tasks wait and all threads are at work, where they may block. */
+    void onUnattended(Runnable action) {
+        unattended = action;
+    }
+
+    /** Call it after adding a task. A thread that stops waiting checks as well, so one of the two sees the other. */
+    void checkAttended() {
+        if (!isEmpty() && !hasSleepers()) {
+            unattended.run();
+        }
+    }
+
     /** Has a thread look for tasks, if there are any. */
     void wake() {
         if (!isEmpty()) {
@@ -34,6 +53,7 @@ final class CallbackQueue extends LinkedBlockingQueue<Runnable> {
         } finally {
             // This thread may block in its task, or end: the rest must not wait for it.
             wake();
+            checkAttended();
         }
     }
 
@@ -43,7 +63,7 @@ final class CallbackQueue extends LinkedBlockingQueue<Runnable> {
         try {
             Runnable task = poll();
             for (long left = nanos; task == null && left > 0; left = deadline - System.nanoTime()) {
-                LockSupport.parkNanos(this, left);
+                LockSupport.parkNanos(this, Math.min(left, longestSleepNanos));
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }

@@ -4,6 +4,7 @@ import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.node.callback.BatchingExecutor;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -40,12 +41,19 @@ public final class CallbackThreads extends ThreadPoolExecutor {
     /** With more tasks than these between two looks, the watching thread stays, because it will soon be needed again. */
     private static final int BUSY_TASKS = 8;
 
+    /** An idle thread looks for tasks once in this many looks, in case the loop that should wake it is blocked. */
+    private static final int LOOKS_ASLEEP = 20;
+
     private static final int IDLE_SECONDS = 10;
 
     private static final Logger log = LoggerFactory.getLogger(CallbackThreads.class);
 
     private final String name;
     private final long lookNanos;
+
+    /** Has the watching thread, which outlasts a pause between two events: starting one takes longer than delivering an event. */
+    private final ThreadPoolExecutor watcher;
+
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
 
@@ -58,12 +66,26 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         this(name, threads, LOOK_NANOS);
     }
 
-    /** The watching thread makes up for a lost wake-up. Tests keep it away with a long pause between its looks. */
+    /** Looks make up for a lost wake-up. Tests keep them away with a long pause. */
     CallbackThreads(String name, ThreadFactory threads, long lookNanos) {
-        super(THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new CallbackQueue(), threads);
+        super(
+                THREADS,
+                MAX_THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new CallbackQueue(LOOKS_ASLEEP * lookNanos),
+                threads);
         this.name = name;
         this.lookNanos = lookNanos;
+        this.watcher = new ThreadPoolExecutor(
+                0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads, new DiscardPolicy());
+        queue().onUnattended(this::beginToWatch);
         allowCoreThreadTimeOut(true);
+    }
+
+    @Override
+    protected void terminated() {
+        watcher.shutdown();
     }
 
     @Override
@@ -111,7 +133,7 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         }
 
         @Override
-        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, the watching thread wakes one.
+        @SuppressWarnings("FutureReturnValueIgnored") // If the loop ends first, an idle thread finds the task.
         public void executeForNews(Runnable task) {
             if (!loop.inEventLoop() || loop.isShuttingDown() || due) {
                 execute(task);
@@ -175,8 +197,12 @@ public final class CallbackThreads extends ThreadPoolExecutor {
 
     private void enqueue(Runnable task) {
         super.execute(task);
-        if (!getQueue().isEmpty() && watching.compareAndSet(false, true)) {
-            getThreadFactory().newThread(this::watch).start();
+        queue().checkAttended();
+    }
+
+    private void beginToWatch() {
+        if (!watching.get() && watching.compareAndSet(false, true)) {
+            watcher.execute(this::watch);
         }
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class CallbackQueueTest {
     @Test
     void one_wake_up_reaches_as_many_sleeping_threads_as_there_are_tasks() throws Exception {
-        CallbackQueue queue = new CallbackQueue();
+        CallbackQueue queue = new CallbackQueue(Long.MAX_VALUE);
         List<FutureTask<Runnable>> takers = List.of(new FutureTask<>(queue::take), new FutureTask<>(queue::take));
         for (FutureTask<Runnable> taker : takers) {
             Thread thread = new Thread(taker);

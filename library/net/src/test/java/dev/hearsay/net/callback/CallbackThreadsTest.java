@@ -1,5 +1,6 @@
 package dev.hearsay.net.callback;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.Await;
@@ -7,9 +8,12 @@ import dev.hearsay.node.callback.BatchingExecutor;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,30 @@ class CallbackThreadsTest {
         } finally {
             unwatched.shutdownNow();
             loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).sync();
+        }
+    }
+
+    @Test
+    void a_task_that_finds_a_sleeping_thread_starts_no_watching_thread() throws Exception {
+        List<Thread> made = new CopyOnWriteArrayList<>();
+        ThreadFactory daemons = new DefaultThreadFactory("test", true);
+        CallbackThreads counted = new CallbackThreads("test", task -> {
+            Thread thread = daemons.newThread(task);
+            made.add(thread);
+            return thread;
+        });
+        counted.setKeepAliveTime(1, TimeUnit.DAYS);
+        try {
+            for (int i = 0; i < 10; i++) {
+                counted.submit(() -> {}).get(20, TimeUnit.SECONDS);
+                Await.until(
+                        "all sleep",
+                        () -> made.stream().allMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
+            }
+
+            assertEquals(CallbackThreads.THREADS, made.size());
+        } finally {
+            counted.shutdownNow();
         }
     }
 
