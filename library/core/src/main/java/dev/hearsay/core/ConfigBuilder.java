@@ -233,7 +233,9 @@ public final class ConfigBuilder {
     /**
      * How soon news is forwarded after it was heard, in rounds between those of the {@linkplain #gossipInterval gossip
      * interval} (memberlist has none). The total number of sends stays the same, and news that arrives within the delay
-     * shares a packet. Raising it spreads news later. 0: only at the interval. Default 1 ms (WAN 5 ms).
+     * shares a packet. Raising it spreads news later. 0: only at the interval. Default 1 ms (WAN 5 ms). Among up to
+     * 128 members, events, queries and metadata go straight to all, and are forwarded after a twentieth of the interval
+     * if that is longer.
      */
     public ConfigBuilder forwardDelay(Duration value) {
         forwardDelay = nanos("forwardDelay", value, 0);

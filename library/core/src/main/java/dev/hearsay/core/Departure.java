@@ -2,6 +2,7 @@ package dev.hearsay.core;
 
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.dissemination.Dissemination;
+import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.core.membership.Intents;
 import dev.hearsay.core.membership.Membership;
@@ -32,6 +33,7 @@ final class Departure {
     private final Intents intents;
     private final Dissemination dissemination;
     private final Gossip gossip;
+    private final Forwarding forwarding;
     private final Guards guards;
 
     private Step step = Step.STAYING;
@@ -51,12 +53,14 @@ final class Departure {
             Intents intents,
             Dissemination dissemination,
             Gossip gossip,
+            Forwarding forwarding,
             Guards guards) {
         this.node = node;
         this.membership = membership;
         this.intents = intents;
         this.dissemination = dissemination;
         this.gossip = gossip;
+        this.forwarding = forwarding;
         this.guards = guards;
     }
 
@@ -77,6 +81,9 @@ final class Departure {
     void updateMeta(Bytes meta, long now, Outbox out) {
         if (!membership.restarts().announced(meta)) {
             membership.updateMeta(meta, out);
+            if (!membership.leaving()) {
+                forwarding.mailIfQuiet(membership.self().toAlive(), now, out);
+            }
             return;
         }
         if (destination != null) {
@@ -86,7 +93,7 @@ final class Departure {
             membership.updateMeta(meta, out);
             guards.tell(membership.self().toAlive(), out);
             // A member that gossip misses would suspect this node at its next probe.
-            gossip.mail(membership.self().toAlive(), out);
+            gossip.mailOwn(membership.self().toAlive(), out);
             enter(Step.FAREWELL, now, out);
         }
     }

@@ -137,7 +137,7 @@ public final class Node {
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above);
         reaper = new Reaper(context, membership);
-        departure = new Departure(context, membership, intents, dissemination, gossip, guards);
+        departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
         streams = new StreamRouter(this, router);
     }

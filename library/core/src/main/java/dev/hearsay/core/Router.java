@@ -48,7 +48,7 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onAlive(Address from, Message.Alive alive, long now, Outbox out) {
-        node.membership.onAlive(alive, now, out);
+        node.membership.onAlive(from, alive, now, out);
     }
 
     @Override

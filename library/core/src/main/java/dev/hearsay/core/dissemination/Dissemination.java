@@ -31,6 +31,12 @@ public final class Dissemination implements Rumors {
     /** Updates of a kind that may be queued however few members there are (Serf {@code MaxQueueDepth}). */
     public static final int MIN_BOUND = 4096;
 
+    /**
+     * Up to this many live members, mail reaches them all. That many packets take a sender about as long as one hop of
+     * gossip.
+     */
+    public static final int SMALL_POOL = 128;
+
     /** User messages are guaranteed one byte in this many. A guess. */
     private static final int USER_SHARE = 4;
 
@@ -46,6 +52,14 @@ public final class Dissemination implements Rumors {
     /** Stands for the transmit count of an event that is not in the queue. */
     private static final int NONE = -1;
 
+    /** What has been queued lately. */
+    enum Arrival {
+        NOTHING,
+        /** Only updates that their source mails to all members. */
+        MAILED,
+        FRESH
+    }
+
     private final Config config;
     private final MemberTable table;
     private final Sizes sizes;
@@ -56,7 +70,7 @@ public final class Dissemination implements Rumors {
     /** Bytes that user messages may take before news: a message larger than one packet's share saves up for it. */
     private int credit;
 
-    private boolean arrived;
+    private Arrival arrived = Arrival.NOTHING;
     private @Nullable Message toMail;
     private int longest;
 
@@ -81,20 +95,32 @@ public final class Dissemination implements Rumors {
     }
 
     @Override
+    public void spreadMailed(Message.News update) {
+        Subject subject = new Subject(Kind.NEWS, update.node());
+        Update queued = new Update(subject, update, sizes.of(update), false);
+        if (mailReachesAll() && transmitLimit() > config.gossipFanout()) {
+            // The mail counts as one send of each member, so it adds no packets.
+            queued.transmits = 1;
+        }
+        put(news, queued, true);
+    }
+
+    @Override
     public void spreadBriefly(Message.News update) {
         putNews(update, true);
     }
 
     @Override
     public void spreadIntent(String node, Message.Upper intent) {
-        Subject subject = new Subject(Kind.INTENT, node);
-        makeRoom(news, subject);
-        put(news, subject, intent, false);
+        put(news, new Update(new Subject(Kind.INTENT, node), intent, sizes.of(intent), false), false);
     }
 
     @Override
     public void spreadUpper(Message.Upper message) {
-        spreadUser(message instanceof Message.Query ? QUERY : EVENT, message);
+        put(
+                user,
+                new Update(message instanceof Message.Query ? QUERY : EVENT, message, sizes.of(message), false),
+                true);
     }
 
     /**
@@ -103,12 +129,7 @@ public final class Dissemination implements Rumors {
      * @param key a later message with the same key replaces it; null for none
      */
     public void spreadUser(@Nullable String key, Message.User message) {
-        spreadUser(new Subject(Kind.USER, key), message);
-    }
-
-    private void spreadUser(Subject subject, Message.Upper message) {
-        makeRoom(user, subject);
-        put(user, subject, message, false);
+        put(user, new Update(new Subject(Kind.USER, key), message, sizes.of(message), false), false);
     }
 
     /** Number of updates still being spread. */
@@ -180,10 +201,15 @@ public final class Dissemination implements Rumors {
         counters.add(Counter.UPDATES_SPREAD, done);
     }
 
-    /** Returns whether a new update was queued since the last call. */
-    boolean pollArrived() {
-        boolean since = arrived;
-        arrived = false;
+    /** Returns whether members of this pool mail their own news to everybody. */
+    boolean mailReachesAll() {
+        return config.forwardDelayNanos() > 0 && table.live() <= SMALL_POOL;
+    }
+
+    /** Returns what was queued since the last call. */
+    Arrival pollArrived() {
+        Arrival since = arrived;
+        arrived = Arrival.NOTHING;
         return since;
     }
 
@@ -240,15 +266,15 @@ public final class Dissemination implements Rumors {
     }
 
     private void putNews(Message.News update, boolean brief) {
-        Subject subject = new Subject(Kind.NEWS, update.node());
-        makeRoom(news, subject);
-        put(news, subject, update, brief);
+        put(news, new Update(new Subject(Kind.NEWS, update.node()), update, sizes.of(update), brief), false);
     }
 
-    private void put(TransmitQueue queue, Subject subject, Message message, boolean brief) {
-        int bytes = sizes.of(message);
-        longest = Math.max(longest, bytes);
-        arrived |= queue.put(new Update(subject, message, bytes, brief));
+    private void put(TransmitQueue queue, Update update, boolean mailed) {
+        makeRoom(queue, update.subject);
+        longest = Math.max(longest, update.bytes);
+        if (queue.put(update) && arrived != Arrival.FRESH) {
+            arrived = mailed && mailReachesAll() ? Arrival.MAILED : Arrival.FRESH;
+        }
     }
 
     private void makeRoom(TransmitQueue queue, Subject subject) {

@@ -4,6 +4,7 @@ import dev.hearsay.core.Config;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.Dissemination.Arrival;
 
 /**
  * Forwards fresh news at once. The next gossip tick is half an interval away on average, and that delay would add up at
@@ -12,6 +13,10 @@ import dev.hearsay.core.Timer;
  * <p>The first round comes after {@link Config#forwardDelayNanos()}, which gathers news that arrives together. Further
  * rounds follow after growing pauses, until an update has used three quarters of its sends. The rest is left to the
  * tick, for members that receive nothing for a moment. So the number of sends stays the same.
+ *
+ * <p>What its source mails to all members needs gossip only where a packet is lost. The first round then waits for a
+ * {@value #MAIL_WAITS_PER_INTERVAL}th of the gossip interval, so that its copies do not compete with the mail for
+ * processors and links.
  *
  * <p>A steady flow of news must not cost a packet for each piece. So rounds are paid from a bucket that holds
  * {@value #BURST} and gains {@value #ROUNDS_PER_INTERVAL} each gossip interval. When it is empty, the tick takes over.
@@ -30,6 +35,9 @@ public final class Forwarding {
     /** Each pause is this many times the one before: 1, 3, 9 and 27 ms in a LAN of 1,000. */
     private static final int GROWTH = 3;
 
+    /** 10 ms in a LAN, in which a busy machine has passed mail to a hundred members. */
+    private static final int MAIL_WAITS_PER_INTERVAL = 20;
+
     /** The length of the state that {@link #copyTo} saves. */
     public static final int STATE_INTS = 9;
 
@@ -39,6 +47,7 @@ public final class Forwarding {
     private final Dissemination dissemination;
     private final Gossip gossip;
     private final long delay;
+    private final long delayBehindMail;
     private final long price;
 
     /** The content of the bucket, in nanoseconds of refilling. */
@@ -58,6 +67,7 @@ public final class Forwarding {
         this.dissemination = dissemination;
         this.gossip = gossip;
         this.delay = config.forwardDelayNanos();
+        this.delayBehindMail = Math.max(delay, config.gossipIntervalNanos() / MAIL_WAITS_PER_INTERVAL);
         this.price = Math.max(1, config.gossipIntervalNanos() / ROUNDS_PER_INTERVAL);
         this.saved = BURST * price;
     }
@@ -99,31 +109,36 @@ public final class Forwarding {
      * @return false if no round could be paid for, so that nothing was mailed
      */
     public boolean mail(Message message, long now, Outbox out) {
-        boolean mailed = mailIfPaid(message, now, out);
-        afterInput(now, out);
-        return mailed;
-    }
-
-    private boolean mailIfPaid(Message message, long now, Outbox out) {
         boolean paid = delay > 0 && pay(price, now);
         if (paid) {
-            gossip.mail(message, out);
+            gossip.mailOwn(message, out);
         }
+        afterInput(now, out);
         return paid;
+    }
+
+    /** Mails this node's new metadata, unless the bucket is half empty: in a storm of news, rounds carry more for their price. */
+    public void mailIfQuiet(Message.Alive self, long now, Outbox out) {
+        refill(now);
+        if (2 * saved > BURST * price) {
+            mail(self, now, out);
+        }
     }
 
     /** Schedules a round if the last input has brought something new to spread. */
     public void afterInput(long now, Outbox out) {
         Message news = dissemination.pollMail();
-        if (news != null) {
-            mailIfPaid(news, now, out);
+        if (news != null && delay > 0 && pay(price, now)) {
+            gossip.mail(news, out);
         }
-        if (!dissemination.pollArrived() || delay == 0) {
+        Arrival arrival = dissemination.pollArrived();
+        if (arrival == Arrival.NOTHING || delay == 0) {
             return;
         }
         pause = delay;
-        if (!waiting || due - now > delay) {
-            schedule(now, out);
+        long wait = arrival == Arrival.MAILED ? delayBehindMail : delay;
+        if (!waiting || due - now > wait) {
+            schedule(wait, now, out);
         }
     }
 
@@ -137,27 +152,31 @@ public final class Forwarding {
             // Without anybody to tell, the tick takes over.
             if (!pay(price / FULL_ROUNDS, now) || gossip.forward(now, out)) {
                 pause = Math.max(delay, price / FULL_ROUNDS - saved);
-                schedule(now, out);
+                schedule(pause, now, out);
             }
         } else if (dissemination.urgent() && pay(price, now) && gossip.forward(now, out) && dissemination.urgent()) {
             pause *= GROWTH;
-            schedule(now, out);
+            schedule(pause, now, out);
         }
     }
 
-    private void schedule(long now, Outbox out) {
+    private void schedule(long wait, long now, Outbox out) {
         waiting = true;
-        due = now + pause;
-        out.schedule(pause, new Timer.Forward(++number));
+        due = now + wait;
+        out.schedule(wait, new Timer.Forward(++number));
     }
 
-    private boolean pay(long cost, long now) {
+    private void refill(long now) {
         if (!started) {
             started = true;
             savedAt = now;
         }
         saved = Math.min(BURST * price, saved + (now - savedAt));
         savedAt = now;
+    }
+
+    private boolean pay(long cost, long now) {
+        refill(now);
         if (saved < cost) {
             return false;
         }

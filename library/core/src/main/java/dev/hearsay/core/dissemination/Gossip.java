@@ -18,7 +18,7 @@ import java.util.List;
  * members each gossip interval (memberlist {@code gossip}). While there is no news, no timer runs.
  */
 public final class Gossip {
-    /** Most members that one piece of mail goes to. A guess. */
+    /** Most members that one piece of mail goes to, unless it is for all. A guess. */
     public static final int MAIL = 32;
 
     private final Config config;
@@ -141,6 +141,20 @@ public final class Gossip {
             out.send(member.address(), message);
         }
         return members.size();
+    }
+
+    /** Mails this node's own news: to all members of a {@linkplain Dissemination#SMALL_POOL small pool}. */
+    public void mailOwn(Message message, Outbox out) {
+        if (!dissemination.mailReachesAll()) {
+            mail(message, out);
+            return;
+        }
+        for (int i = 0; i < table.live(); i++) {
+            Member member = table.at(i);
+            if (!member.name().equals(self)) {
+                out.send(member.address(), message);
+            }
+        }
     }
 
     /** Returns the bytes available for parts in a packet that every path carries. */

@@ -121,10 +121,15 @@ public final class Membership {
 
     /** Handles news that a member is alive. */
     public void onAlive(Message.Alive news, long now, Outbox out) {
-        onAlive(news, true, now, out);
+        onAlive(news, true, false, now, out);
     }
 
-    private void onAlive(Message.Alive news, boolean repeatArrival, long now, Outbox out) {
+    /** Handles such news in a packet. */
+    public void onAlive(Address from, Message.Alive news, long now, Outbox out) {
+        onAlive(news, true, from.equals(news.address()), now, out);
+    }
+
+    private void onAlive(Message.Alive news, boolean repeatArrival, boolean firstHand, long now, Outbox out) {
         Member known = table.find(news.node());
         if (!self.versions().compatible(news.versions()) && !news.node().equals(self.name())) {
             counters.count(Counter.VERSIONS_REJECTED);
@@ -137,7 +142,7 @@ public final class Membership {
         } else if (!Precedence.overrides(MemberState.ALIVE, news.incarnation(), known.claimed(), known.incarnation())) {
             counters.count(Counter.NEWS_STALE);
         } else {
-            renew(known, news, now, out);
+            renew(known, news, firstHand, now, out);
         }
     }
 
@@ -195,7 +200,7 @@ public final class Membership {
         return true;
     }
 
-    private void renew(Member known, Message.Alive news, long now, Outbox out) {
+    private void renew(Member known, Message.Alive news, boolean firstHand, long now, Outbox out) {
         boolean back = !known.claimed().live();
         boolean changed = !known.meta().equals(news.meta()) || !known.address().equals(news.address());
         if ((back || changed) && refused(news)) {
@@ -212,7 +217,11 @@ public final class Membership {
         Member member = known.next(claim(news), leaving, damped, now);
         restarts.heard(member, now);
         conflicts.outbid(news.node(), news.incarnation());
-        rumors.spread(news);
+        if (firstHand && changed && known.claimed() == MemberState.ALIVE) {
+            rumors.spreadMailed(news);
+        } else {
+            rumors.spread(news);
+        }
         replace(known, member, self.name(), out);
     }
 
@@ -301,6 +310,7 @@ public final class Membership {
                             new Message.Alive(
                                     claim.node(), claim.incarnation(), claim.address(), claim.meta(), claim.versions()),
                             repeat,
+                            false,
                             now,
                             out);
                 case LEFT ->

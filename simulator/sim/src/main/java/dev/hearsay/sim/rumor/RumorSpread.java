@@ -105,7 +105,7 @@ public final class RumorSpread {
         return this;
     }
 
-    /** Disables the source's direct mail to 32 members, which leaves the single-source epidemic of the literature. */
+    /** Disables the source's direct mail, which leaves the single-source epidemic of the literature. */
     public RumorSpread withoutMail() {
         mailed = false;
         return this;
