@@ -186,7 +186,8 @@ class LockCommandTest {
         first.close();
         List<String> pids = awaitPids(3);
         lock.destroyForcibly();
-        Await.until("the command ends", Duration.ofMinutes(1), () -> pids.stream().noneMatch(LockCommandTest::runs));
+        Await.until(
+                "the command ends", Duration.ofMinutes(1), () -> pids.stream().noneMatch(LockCommandTest::runs));
     }
 
     @Test
@@ -202,8 +203,11 @@ class LockCommandTest {
     }
 
     private static ProcessHandle awaitWatchdog(Process lock) {
-        Await.until("the watchdog runs", Duration.ofMinutes(1), () -> lock.children()
-                .anyMatch(child -> child.info().command().orElse("").endsWith("bash")));
+        Await.until(
+                "the watchdog runs",
+                Duration.ofMinutes(1),
+                () -> lock.children()
+                        .anyMatch(child -> child.info().command().orElse("").endsWith("bash")));
         return lock.children().findFirst().orElseThrow();
     }
 

@@ -21,7 +21,8 @@ final class ItemMap {
     /** How the names of all the board's maps, facts, requests and claims begin. */
     static final String PREFIX = "hearsay.board/";
 
-    private record Decoded(String key, Bytes value, @Nullable Item item) {}
+    private record Decoded(
+            String key, Bytes value, @Nullable Item item) {}
 
     private final State state;
     private final String name;

@@ -296,7 +296,9 @@ class ToolsTest {
                 tools.introduce("editor"), tools.call(Tool.STATUS, Map.of(), "", session.cancelled));
         starting.complete(session.board);
         alone.await(both, Duration.ofSeconds(1));
-        assertEquals("editor", session.call("status").at("/members/0/untrusted_client").asText());
+        assertEquals(
+                "editor",
+                session.call("status").at("/members/0/untrusted_client").asText());
     }
 
     @Test

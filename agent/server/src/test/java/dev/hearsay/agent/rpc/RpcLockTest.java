@@ -23,8 +23,8 @@ class RpcLockTest {
     private final Cluster cluster =
             Hearsay.builder().name("a").bind("127.0.0.1", 0).voters("x").start();
     private final BlockingQueue<String> states = new LinkedBlockingQueue<>();
-    private final RpcSession.Sender client = (seq, error, body) ->
-            states.add(String.valueOf(requireNonNull(body).get("State")));
+    private final RpcSession.Sender client =
+            (seq, error, body) -> states.add(String.valueOf(requireNonNull(body).get("State")));
 
     @AfterEach
     void stop() {
