@@ -223,10 +223,10 @@ public final class Gossip {
     /**
      * Returns whether to gossip to a member. One that has just been given up must learn that it has to refute. One that
      * has just left is told in case the farewell was not its own. Otherwise two halves that take each other for gone
-     * would never meet again.
+     * would never meet again. A damped member is told like any other: it may be the only way around a cut link.
      */
     private boolean worthTelling(Member member, long now) {
         return !member.name().equals(self)
-                && (member.state().live() || now - member.since() < config.gossipToTheDeadNanos());
+                && (member.claimed().live() || now - member.since() < config.gossipToTheDeadNanos());
     }
 }
