@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.run;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Gossip;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.sim.Network;
@@ -8,8 +9,9 @@ import dev.hearsay.sim.epidemic.Theory;
 
 /**
  * Predicts how many members push in rounds reaches, with the scenario's fan-out, loss and latency. The origin first
- * mails the event to up to {@link Gossip#MAIL} members, if news is forwarded before the tick at all. Then each informed
- * member tells fan-out others in each round. A round takes the forwarding delay plus the mean latency.
+ * mails the event to all of a small pool, or else to {@link Gossip#MAIL} members, if news is forwarded before the tick at
+ * all. Then each informed member tells fan-out others in each round. A round takes the forwarding delay plus the mean
+ * latency.
  */
 final class PushTheory {
     private static final int ROUNDS = 64;
@@ -30,7 +32,8 @@ final class PushTheory {
         long wait = scenario.config().forwardDelayNanos();
         double latency = Math.max(1, meanLatency(network));
         roundNanos = (wait == 0 ? scenario.config().gossipIntervalNanos() : wait) + latency;
-        mailed = wait == 0 ? 1 : Math.min(members, 1 + Gossip.MAIL * (1 - loss));
+        int letters = members <= Dissemination.SMALL_POOL ? members - 1 : Gossip.MAIL;
+        mailed = wait == 0 ? 1 : 1 + letters * (1 - loss);
         mailNanos = wait == 0 ? 0 : latency;
         roundsSaved = roundOf(mailed);
     }
