@@ -419,12 +419,13 @@ final class Exchange {
             askForMore(running, cells.count(), now, out);
             return;
         }
-        syncPoints.lacking(difference.here(), now);
+        List<Entry> onlyHere = table.findAll(difference.here());
+        syncPoints.lacking(onlyHere, now);
         if (running.inspection != null) {
             open = null;
-            running.inspection.onCompared(table.findAll(difference.here()), cells.count(), now, out);
+            running.inspection.onCompared(onlyHere, cells.count(), now, out);
         } else {
-            fetch(running, difference, now, out);
+            fetch(running, onlyHere, difference.there(), now, out);
         }
     }
 
@@ -457,12 +458,12 @@ final class Exchange {
         return table.bytes() - (long) table.size() * (Entry.OVERHEAD_BYTES - ENTRY_BYTES);
     }
 
-    private void fetch(OpenExchange running, Sketch.Difference difference, long now, Outbox out) {
+    private void fetch(OpenExchange running, List<Entry> onlyHere, List<Long> onlyThere, long now, Outbox out) {
         if (config.mode() != Mode.PULL) {
-            running.toGive = table.findAll(difference.here());
+            running.toGive = onlyHere;
             running.toGive.removeIf(spreading::tells);
         }
-        running.later.addAll(difference.there());
+        running.later.addAll(onlyThere);
         fetchNext(running, now, out);
     }
 

@@ -3,10 +3,15 @@ package dev.hearsay.core.state;
 /**
  * The {@link Sketch} of a table, brought up to date when an exchange needs it. Changes cost less in a batch, while the
  * cells are in the processor's cache. If there were more changes than there are entries, it is rebuilt instead.
+ *
+ * <p>Only a small table is ever walked. A large one keeps all the cells that an exchange can ask for.
  */
 final class LazySketch {
     /** Changes that may wait. It bounds their memory, and how long catching up keeps the node busy. */
-    static final int MAX_WAITING = 1 << 14;
+    static final int MAX_WAITING = 1 << 12;
+
+    /** A table with this many entries is large. Its cells then take at most a sixth of the memory of its entries. */
+    static final int LARGE = 1 << 13;
 
     private final StateTable entries;
     private Sketch sketch;
@@ -24,6 +29,9 @@ final class LazySketch {
 
     void onAdded(long hash) {
         note(added, hash);
+        if (entries.size() >= LARGE && (outdated || sketch.size() < Exchange.MAX_CELLS)) {
+            rebuild(Exchange.MAX_CELLS);
+        }
     }
 
     void onRemoved(long hash) {
@@ -36,14 +44,18 @@ final class LazySketch {
      */
     Sketch get(int cells) {
         if (outdated || cells > sketch.size()) {
-            sketch = new Sketch(Math.max(cells, sketch.size()));
-            entries.forEachHash(sketch::add);
-            outdated = false;
-            forgetChanges();
+            rebuild(cells);
         } else if (waiting() > 0) {
             catchUp();
         }
         return sketch;
+    }
+
+    private void rebuild(int cells) {
+        sketch = new Sketch(Math.max(cells, sketch.size()));
+        entries.forEachHash(sketch::add);
+        outdated = false;
+        forgetChanges();
     }
 
     private void note(Hashes changes, long hash) {

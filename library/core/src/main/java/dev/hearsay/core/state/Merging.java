@@ -6,6 +6,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Quarantine.Reason;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,13 +69,25 @@ final class Merging {
         }
     }
 
-    /** Replaces the entries that had expired by that stamp with tombstones. */
-    void buryExpired(long stamp, Outbox out) {
+    /** Drops the entry that has ended first. The horizon stays just before its end, which others may share. */
+    void dropFirst(Outbox out) {
+        Entry first = Objects.requireNonNull(table.firstEnding());
+        horizon = Math.max(horizon, first.over() - 1);
+        out.emit(table.remove(first));
+    }
+
+    /** Replaces up to {@code most} entries that had expired by that stamp with tombstones. Returns whether that was all. */
+    boolean buryExpired(long stamp, int most, Outbox out) {
+        int left = most;
         for (Entry first = table.firstExpiring();
                 first != null && first.over() <= stamp;
                 first = table.firstExpiring()) {
+            if (left-- == 0) {
+                return false;
+            }
             put(first.buried(), out);
         }
+        return true;
     }
 
     /** Resets the horizon, because it came from a wrong clock. */

@@ -3,8 +3,6 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.membership.Member;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -58,9 +56,7 @@ final class Offers {
         if (due && to != null) {
             tried.add(to.name());
             // The newest first: the others may have older ones from an earlier process, and one chunk may not hold all.
-            List<Entry> own = new ArrayList<>(unreplicated.entries());
-            Collections.reverse(own);
-            offer(to.address(), own, out);
+            offer(to.address(), unreplicated.entries().descendingSet(), out);
         } else {
             tried.clear();
         }

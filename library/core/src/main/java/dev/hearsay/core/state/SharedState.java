@@ -402,6 +402,7 @@ public final class SharedState {
     /** See {@link Timer.StateRound}. */
     public void onRound(Timer.StateRound timer, long now, Outbox out) {
         spreading.onRound(timer, now, out);
+        tombstones.onRound(timer, now, out);
     }
 
     /** See {@link Timer.StateExchangeTick}. */

@@ -6,14 +6,10 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.PriorityQueue;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -30,26 +26,21 @@ final class StateTable {
     /** Cells that are maintained from the start, about as many as a packet holds. More are computed on demand. */
     static final int KEPT_CELLS = 64;
 
-    private static final int SLACK = 1024;
-
     /** A smaller table stays in the processor's cache. */
     private static final int CACHED_ENTRIES = 256;
-
-    private static final Comparator<Entry> BY_END =
-            Comparator.comparingLong(Entry::over).thenComparing(Entry::id);
 
     private final long seed;
     private final PersistentArray<Entry> slots = new PersistentArray<>();
     private final Deque<Integer> free = new ArrayDeque<>(0);
-    private final SlotIndex byId = new SlotIndex();
+    private final ShardedIndex byId = new ShardedIndex();
     private final HashIndex byHash;
     private final NavigableMap<EntryId, Integer> sorted = new TreeMap<>();
     private final NavigableMap<EntryId, Entry> entries = new SortedView<>(sorted, this::at);
 
-    /** Tombstones, and entries with an expiry, each by their end. Versions that are no longer in the table are skipped. */
-    private final PriorityQueue<Entry> tombstones = new PriorityQueue<>(BY_END);
+    /** Tombstones, and entries with an expiry, each by their end. */
+    private final EndQueue tombstones = new EndQueue();
 
-    private final PriorityQueue<Entry> expiring = new PriorityQueue<>(BY_END);
+    private final EndQueue expiring = new EndQueue();
 
     private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
 
@@ -91,11 +82,13 @@ final class StateTable {
         if (lastFound != null && lastFound.id() == id) {
             return lastFound;
         }
-        for (int cell = byId.first(tag(id)); cell != SlotIndex.NONE; cell = byId.next(cell)) {
-            Entry entry = at(byId.slot(cell));
+        int tag = tag(id);
+        SlotIndex shard = byId.of(tag);
+        for (int cell = shard.first(tag); cell != SlotIndex.NONE; cell = shard.next(cell)) {
+            Entry entry = at(shard.slot(cell));
             if (entry.id().equals(id)) {
                 lastFound = entry;
-                lastSlot = byId.slot(cell);
+                lastSlot = shard.slot(cell);
                 return entry;
             }
         }
@@ -162,9 +155,10 @@ final class StateTable {
         }
         int known = 0;
         for (int i = 0; i < found.length; i++) {
-            int cell = byId.first(found[i]);
+            SlotIndex shard = byId.of(found[i]);
+            int cell = shard.first(found[i]);
             if (cell != SlotIndex.NONE) {
-                found[known++] = byId.slot(cell);
+                found[known++] = shard.slot(cell);
             }
         }
         for (int i = 0; i < known; i++) {
@@ -178,7 +172,7 @@ final class StateTable {
             read += version.id().kind();
         }
         for (Entry version : versions) {
-            read += version.bytes();
+            read += version.bytes() + byHash.prefetch(version.hash());
         }
         prefetched = read;
     }
@@ -196,7 +190,7 @@ final class StateTable {
             byId.add(tag(entry.id()), slot);
             sorted.put(entry.id(), slot);
         } else {
-            forget(before);
+            forget(before, slot);
         }
         slots.set(slot, entry);
         lastFound = entry;
@@ -208,7 +202,7 @@ final class StateTable {
         live += entry.deleted() ? 0 : 1;
         tombstoneBytes += entry.deleted() ? entry.bytes() : 0;
         if (entry.over() != Long.MAX_VALUE) {
-            enqueue(entry.deleted() ? tombstones : expiring, entry);
+            (entry.deleted() ? tombstones : expiring).add(slot, entry.over());
         }
         return new Event.StateChanged(before, entry, slot);
     }
@@ -223,7 +217,7 @@ final class StateTable {
         byId.remove(tag(gone.id()), slot);
         sorted.remove(gone.id());
         byHash.clear(slot);
-        forget(gone);
+        forget(gone, slot);
         return new Event.StateChanged(gone, null, slot);
     }
 
@@ -245,30 +239,19 @@ final class StateTable {
         return (int) Prng.mix(Fnv.bytes(Fnv.octet(lastCollectionHash, id.kind()), id.key()) ^ id.owner());
     }
 
-    private void forget(Entry entry) {
+    private void forget(Entry entry, int slot) {
         latestGone = Math.max(latestGone, entry.stamp());
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();
         live -= entry.deleted() ? 0 : 1;
         tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
+        tombstones.remove(slot);
+        expiring.remove(slot);
     }
 
-    /** Queues an entry by its end, and purges replaced versions from the queue when they are many. */
-    private void enqueue(PriorityQueue<Entry> queue, Entry entry) {
-        queue.add(entry);
-        if (queue.size() > 2 * (entry.deleted() ? size() - live : live) + SLACK) {
-            // A tombstone that was dropped and merged again would be queued twice.
-            Set<Long> seen = new HashSet<>();
-            queue.removeIf(each -> !contains(each.hash()) || !seen.add(each.hash()));
-        }
-    }
-
-    private @Nullable Entry first(PriorityQueue<Entry> queue) {
-        while (!queue.isEmpty() && !contains(queue.element().hash())) {
-            queue.remove();
-        }
-        return queue.peek();
+    private @Nullable Entry first(EndQueue queue) {
+        return queue.first() == SlotIndex.NONE ? null : at(queue.first());
     }
 
     /** Returns the entry with the earliest expiry, which may be past; null if none has one. */

@@ -45,9 +45,9 @@ final class SyncPoints {
      * Confirms all own writes except these, which another member lacks. Confirms nothing while this node's clock may be
      * ahead: that member's clock is then ahead too, and members with right clocks refuse the writes.
      */
-    void lacking(List<Long> hashes, long now) {
+    void lacking(List<Entry> entries, long now) {
         if (!clocks.mayBeAhead(now)) {
-            unreplicated.lacking(hashes);
+            unreplicated.lacking(entries);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Timer;
 
 /**
  * Drops tombstones by their age, as Cassandra does after {@code gc_grace_seconds}.
@@ -25,6 +26,15 @@ final class TombstoneCollector {
     /** Tombstones are few while they take no more than a tenth of a limit, and the state is crowded when less is free. A guess. */
     private static final int LIMIT_DIVISOR = 10;
 
+    /** So many entries are buried or dropped at a time, which bounds how long that keeps the node busy. */
+    private static final int BATCH = 256;
+
+    /** The pause between batches. It lets them keep up with the fastest writers. */
+    private static final long PAUSE_NANOS = 2_000_000;
+
+    /** The timer for the next batch. The rounds of {@link Spreading} count from 1. */
+    private static final Timer.StateRound NEXT_BATCH = new Timer.StateRound(0);
+
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final StateConfig config;
@@ -45,6 +55,12 @@ final class TombstoneCollector {
     private long steadySince;
 
     private int steps = -1;
+
+    /** The horizon that this node has yet to reach; 0 if there is none. */
+    private long target;
+
+    /** Whether {@link #NEXT_BATCH} is scheduled. */
+    private boolean behind;
 
     /** @param absenceNanos the longest absence after which deleted keys stay deleted */
     TombstoneCollector(StateContext context, Merging merging, OtherClocks clocks, long absenceNanos) {
@@ -70,7 +86,10 @@ final class TombstoneCollector {
 
     /** Adopts the horizon of a member that this node has caught up with. */
     void adopt(StateFrame.Settled theirs, long now, Outbox out) {
-        dropUpTo(Math.min(theirs.dropped(), before(clock.wallMillis(now), minAgeMillis)), now, out);
+        long horizon = merging.horizon();
+        target = Math.max(target, theirs.dropped());
+        approach(BATCH, now, out);
+        reportIfEarly(horizon, now, out);
     }
 
     /** Resets the horizon if the clock was set back behind it. New tombstones would otherwise be dropped at once. */
@@ -80,31 +99,72 @@ final class TombstoneCollector {
         }
     }
 
-    /** Drops what is old enough. Called each interval. */
+    /** Begins to drop what is old enough. Called each interval. */
     void onTick(long now, Outbox out) {
+        if (!behind) {
+            collect(now, out);
+        }
+    }
+
+    /** Goes on with the next batch, if that is its timer. */
+    void onRound(Timer.StateRound timer, long now, Outbox out) {
+        if (behind && timer.equals(NEXT_BATCH)) {
+            collect(now, out);
+        }
+    }
+
+    private void collect(long now, Outbox out) {
         if (steps != clock.steps() || clocks.ahead(now) != 0) {
             steps = clock.steps();
             steadySince = now;
         }
+        long horizon = merging.horizon();
+        int left = BATCH - approach(BATCH, now, out);
+        behind = target != 0 || !dropByAge(left, now, out);
+        reportIfEarly(horizon, now, out);
+        if (behind) {
+            out.schedule(PAUSE_NANOS, NEXT_BATCH);
+        }
+    }
+
+    /** Drops up to {@code most} entries on the way to the target, and returns how many. */
+    private int approach(int most, long now, Outbox out) {
+        target = Math.min(target, before(clock.wallMillis(now), minAgeMillis));
+        int dropped = 0;
+        for (; table.firstOver() <= target; dropped++) {
+            if (dropped == most) {
+                return dropped;
+            }
+            merging.dropFirst(out);
+        }
+        merging.dropUpTo(target, out);
+        target = 0;
+        return dropped;
+    }
+
+    /** Buries and drops by this node's own clock, and returns whether nothing more is due. */
+    private boolean dropByAge(int most, long now, Outbox out) {
         long wallMillis = clock.wallMillis(now);
         long oldEnough = before(wallMillis, minAgeMillis);
         if (table.firstOver() > oldEnough) {
-            return;
+            return true;
         }
         // A clock that has jumped makes everything look old, and so does a cluster that was switched off. Members get
         // time to meet first.
         boolean trusted = now - steadySince >= config.graceNanos() && clocks.agree(now);
         if (!trusted && (!crowded() || clocks.ahead(now) != 0)) {
-            return;
+            return true;
         }
-        merging.buryExpired(oldEnough, out);
-        long horizon = merging.horizon();
-        for (long first = table.firstOver();
-                first <= before(wallMillis, keptMillis(trusted));
-                first = table.firstOver()) {
-            merging.dropUpTo(first, out);
+        // Burying frees room, which may let tombstones stay longer.
+        if (!merging.buryExpired(oldEnough, most, out)) {
+            return false;
         }
-        reportIfEarly(horizon, now, out);
+        int left = most;
+        while (target == 0 && table.firstOver() <= before(wallMillis, keptMillis(trusted))) {
+            target = table.firstOver();
+            left -= approach(left, now, out);
+        }
+        return target == 0;
     }
 
     /** Returns the age at which a tombstone is dropped, given the room left and whether the clock is trusted. */
@@ -120,14 +180,6 @@ final class TombstoneCollector {
     private boolean crowded() {
         return table.size() >= config.maxEntries() - config.maxEntries() / LIMIT_DIVISOR
                 || table.bytes() >= config.maxBytes() - config.maxBytes() / LIMIT_DIVISOR;
-    }
-
-    private void dropUpTo(long stamp, long now, Outbox out) {
-        long horizon = merging.horizon();
-        if (stamp > horizon) {
-            merging.dropUpTo(stamp, out);
-            reportIfEarly(horizon, now, out);
-        }
     }
 
     private void reportIfEarly(long horizonBefore, long now, Outbox out) {

@@ -1,12 +1,11 @@
 package dev.hearsay.core.state;
 
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class UnreplicatedWrites {
     private static final long UNKNOWN = Long.MIN_VALUE;
+
+    private static final Comparator<Entry> BY_TIME =
+            Comparator.comparingLong(Entry::time).thenComparingLong(Entry::hash);
 
     /**
      * An unreplicated write.
@@ -35,15 +37,15 @@ final class UnreplicatedWrites {
         }
     }
 
-    /** By hash. */
-    private final Map<Long, Written> entries = new LinkedHashMap<>();
+    /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
+    private NavigableMap<Entry, Written> entries = new TreeMap<>(BY_TIME);
 
     /** A bit for each writer that was ever here. Most entries are other members', and need no search. */
     private long writers;
 
     /** Adds a write that replaced {@code before}, at a time of the monotonic clock. */
     void wrote(@Nullable Entry before, Entry entry, long at, long wallMillis) {
-        Written known = before == null ? null : entries.remove(before.hash());
+        Written known = before == null ? null : entries.remove(before);
         long after = before == null ? 0 : before.time();
         add(new Written(entry, known == null ? after : known.after, at, wallMillis));
     }
@@ -55,7 +57,7 @@ final class UnreplicatedWrites {
 
     private void add(Written written) {
         writers |= bit(written.entry);
-        entries.put(written.entry.hash(), written);
+        entries.put(written.entry, written);
     }
 
     private boolean mayContain(Entry entry) {
@@ -69,13 +71,13 @@ final class UnreplicatedWrites {
     /** Removes a write that was replaced, or that another member has confirmed. */
     void replaced(@Nullable Entry before) {
         if (before != null && mayContain(before)) {
-            entries.remove(before.hash());
+            entries.remove(before);
         }
     }
 
-    /** Returns the writes, the oldest first. */
-    List<Entry> entries() {
-        return entries.values().stream().map(Written::entry).toList();
+    /** Returns a view of the writes, the oldest first. */
+    NavigableSet<Entry> entries() {
+        return entries.navigableKeySet();
     }
 
     int size() {
@@ -83,25 +85,32 @@ final class UnreplicatedWrites {
     }
 
     /** Removes all writes except those that another member lacks. */
-    void lacking(Collection<Long> hashes) {
-        if (!entries.isEmpty()) {
-            Set<Long> lacking = new HashSet<>(hashes);
-            entries.keySet().removeIf(hash -> !lacking.contains(hash));
+    void lacking(List<Entry> lacking) {
+        NavigableMap<Entry, Written> kept = new TreeMap<>(BY_TIME);
+        for (Entry entry : lacking) {
+            Written written = entries.get(entry);
+            if (written != null) {
+                kept.put(entry, written);
+            }
         }
+        entries = kept;
     }
 
     /** Removes the writes up to a stamp at which another member had the same state. */
     void equal(long stamp) {
-        entries.values().removeIf(written -> written.entry.time() <= stamp);
+        List<Entry> later = new ArrayList<>();
+        for (Entry entry : entries.descendingKeySet()) {
+            if (entry.time() <= stamp) {
+                break;
+            }
+            later.add(entry);
+        }
+        lacking(later);
     }
 
     /** Returns the stamp up to which others have this node's writes, but at most {@code stamp}. */
     long shared(long stamp) {
-        long shared = stamp;
-        for (Written written : entries.values()) {
-            shared = Math.min(shared, written.entry.time() - 1);
-        }
-        return shared;
+        return entries.isEmpty() ? stamp : Math.min(stamp, entries.firstKey().time() - 1);
     }
 
     /**
@@ -114,7 +123,7 @@ final class UnreplicatedWrites {
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
                 Written right = wrong.setRight(clock, latest);
-                entries.remove(wrong.entry.hash());
+                entries.remove(wrong.entry);
                 add(right);
                 restamped.add(right.entry);
             }

@@ -36,6 +36,15 @@ class LazySketchTest {
         }
     }
 
+    @Example
+    void a_large_table_has_all_cells_before_it_is_asked_even_if_it_lost_track_while_it_was_small() {
+        for (int key = 0; key < LazySketch.LARGE + 10; key++) {
+            put(Math.max(0, key - 10));
+        }
+        assertEquals(Exchange.MAX_CELLS, table.sketch(1).size());
+        assertCells(Exchange.MAX_CELLS);
+    }
+
     private Entry put(int key) {
         Entry entry = Entry.of(EntryId.first(StateKind.MAP, "m", Bytes.of("k" + key)), ++stamp, 1, 0, Bytes.EMPTY);
         table.put(entry);

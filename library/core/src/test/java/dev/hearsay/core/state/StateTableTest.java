@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -77,6 +78,32 @@ class StateTableTest {
             Entry entry = each.entry();
             assertEquals(entry.equals(expected.get(entry.id())), table.contains(entry.hash()));
         }
+    }
+
+    @Property(tries = 50)
+    void it_knows_the_earliest_end_whatever_is_replaced_or_removed(@ForAll long seed) {
+        Random random = new Random(seed);
+        StateTable table = new StateTable(seed);
+        for (int step = 1; step <= 300; step++) {
+            EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + random.nextInt(KEYS)));
+            Entry entry = Entry.of(id, step, 1, random.nextLong(3) * random.nextInt(50), Bytes.EMPTY);
+            table.put(random.nextInt(3) == 0 ? entry.deletedAt(HybridClock.at(random.nextInt(100)), 1) : entry);
+            Entry first = table.firstEnding();
+            if (first != null && random.nextInt(4) == 0) {
+                table.remove(first);
+            }
+            Entry expiring = table.firstExpiring();
+            assertEquals(earliest(table, each -> true), table.firstOver());
+            assertEquals(earliest(table, each -> !each.deleted()), expiring == null ? Long.MAX_VALUE : expiring.over());
+        }
+    }
+
+    private static long earliest(StateTable table, Predicate<Entry> among) {
+        return table.entries().values().stream()
+                .filter(among)
+                .mapToLong(Entry::over)
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 
     @Property(tries = 3)
