@@ -24,6 +24,8 @@ final class StateCodec {
     static final int FETCH_ALL = 6;
     static final int CHUNK = 7;
     static final int OFFER = 8;
+    static final int PACKED_CHUNK = CHUNK + 16;
+    static final int PACKED_OFFER = OFFER + 16;
 
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
@@ -31,8 +33,18 @@ final class StateCodec {
     private static final int WRITTEN = 1 << 3;
     private static final int EXPIRING = 1 << 4;
 
+    /** In a packed list: the entry has the kind and collection of the one before, and the start of its key and stamp. */
+    private static final int FOLLOWING = 1 << 5;
+
+    /** One byte counts the shared bytes: those of the key in so many low bits, and those of the stamp above. */
+    private static final int KEY_BITS = 5;
+
+    private static final int MAX_SHARED_KEY = (1 << KEY_BITS) - 1;
+
     /** The least size of an entry, including its length. It bounds how many entries a frame can claim to hold. */
     private static final int MIN_ENTRY_BYTES = 23;
+
+    private static final int MIN_PACKED_BYTES = 14;
 
     /** Bytes of a time of day in milliseconds: enough for 8,900 years. */
     private static final int WALL = 6;
@@ -50,13 +62,16 @@ final class StateCodec {
             out.varint(news.entries().size());
             for (StateFrame.Pushed pushed : news.entries()) {
                 out.octet(pushed.hops());
-                entry(pushed.entry(), out);
+                entry(pushed.entry(), null, out);
             }
             hashes(news.announced(), out);
             hashes(news.large(), out);
         } else if (frame instanceof StateFrame.Want want) {
             out.octet(WANT);
             hashes(want.hashes(), out);
+            if (want.packed()) {
+                out.octet(1);
+            }
         } else if (frame instanceof StateFrame.Summary summary) {
             out.octet(SUMMARY);
             out.octet(summary.answer() ? 1 : 0);
@@ -79,14 +94,15 @@ final class StateCodec {
                 out.fixed(after.owner(), Long.BYTES);
             }
         } else if (frame instanceof StateFrame.Chunk chunk) {
-            out.octet(CHUNK);
+            out.octet(chunk.packed() ? PACKED_CHUNK : CHUNK);
             out.octet(chunk.more() ? 1 : 0);
             out.varint(chunk.total());
             settled(chunk.settled(), out);
-            entries(chunk.entries(), out);
+            entries(chunk.entries(), chunk.packed(), out);
         } else {
-            out.octet(OFFER);
-            entries(((StateFrame.Offer) frame).entries(), out);
+            StateFrame.Offer offer = (StateFrame.Offer) frame;
+            out.octet(offer.packed() ? PACKED_OFFER : OFFER);
+            entries(offer.entries(), offer.packed(), out);
         }
     }
 
@@ -117,19 +133,58 @@ final class StateCodec {
         }
     }
 
-    private static void entries(List<Entry> entries, RawWriter out) {
+    private static void entries(List<Entry> entries, boolean packed, RawWriter out) {
         out.varint(entries.size());
-        for (Entry entry : entries) {
-            entry(entry, out);
+        for (int i = 0; i < entries.size(); i++) {
+            entry(entries.get(i), packed ? followed(entries, i) : null, out);
         }
     }
 
-    private static void entry(Entry entry, RawWriter out) {
+    /** Returns the entry before that one if it has the same kind and collection, and otherwise null. */
+    private static @Nullable Entry followed(List<Entry> entries, int index) {
+        if (index == 0) {
+            return null;
+        }
+        Entry before = entries.get(index - 1);
+        EntryId id = entries.get(index).id();
+        return before.id().kind() == id.kind() && before.id().collection().equals(id.collection()) ? before : null;
+    }
+
+    private static int sharedKey(Entry entry, Entry before) {
+        Bytes key = entry.id().key();
+        Bytes other = before.id().key();
+        int most = Math.min(MAX_SHARED_KEY, Math.min(key.length(), other.length()));
+        int shared = 0;
+        while (shared < most && key.at(shared) == other.at(shared)) {
+            shared++;
+        }
+        return shared;
+    }
+
+    /** Returns how many leading bytes of the stamps are equal, at most seven. */
+    private static int sharedStamp(Entry entry, Entry before) {
+        return Long.numberOfLeadingZeros((entry.stamp() ^ before.stamp()) | 1) / Byte.SIZE;
+    }
+
+    private static void entry(Entry entry, @Nullable Entry before, RawWriter out) {
         int flags = flags(entry);
-        out.varint(body(entry));
-        out.octet(flags);
-        id(entry.id(), out);
-        out.fixed(entry.stamp(), Long.BYTES);
+        out.varint(body(entry, before));
+        if (before == null) {
+            out.octet(flags);
+            id(entry.id(), out);
+            out.fixed(entry.stamp(), Long.BYTES);
+        } else {
+            Bytes key = entry.id().key();
+            int ofKey = sharedKey(entry, before);
+            int ofStamp = sharedStamp(entry, before);
+            out.octet(flags | FOLLOWING);
+            out.octet(ofStamp << KEY_BITS | ofKey);
+            out.varint(key.length() - ofKey);
+            for (int i = ofKey; i < key.length(); i++) {
+                out.octet(key.at(i));
+            }
+            out.fixed(entry.stamp(), Long.BYTES - ofStamp);
+        }
         out.fixed(entry.hash(), Long.BYTES);
         if ((flags & OWNED) != 0) {
             out.fixed(entry.id().owner(), Long.BYTES);
@@ -178,7 +233,7 @@ final class StateCodec {
             }
             return size + sizeOfHashes(news.announced()) + sizeOfHashes(news.large());
         } else if (frame instanceof StateFrame.Want want) {
-            return 1 + sizeOfHashes(want.hashes());
+            return 1 + sizeOfHashes(want.hashes()) + (want.packed() ? 1 : 0);
         } else if (frame instanceof StateFrame.Summary summary) {
             return 2 + Integer.BYTES + Long.BYTES + varint(summary.count()) + SETTLED;
         } else if (frame instanceof StateFrame.MoreCells more) {
@@ -197,33 +252,43 @@ final class StateCodec {
             EntryId after = all.after();
             return 2 + (after == null ? 0 : size(after) + Long.BYTES);
         } else if (frame instanceof StateFrame.Chunk chunk) {
-            return 2 + varint(chunk.total()) + SETTLED + sizeOfEntries(chunk.entries());
+            return 2 + varint(chunk.total()) + SETTLED + sizeOfEntries(chunk.entries(), chunk.packed());
         }
-        return 1 + sizeOfEntries(((StateFrame.Offer) frame).entries());
+        StateFrame.Offer offer = (StateFrame.Offer) frame;
+        return 1 + sizeOfEntries(offer.entries(), offer.packed());
     }
 
     private static int sizeOfHashes(List<Long> hashes) {
         return varint(hashes.size()) + hashes.size() * Long.BYTES;
     }
 
-    private static int sizeOfEntries(List<Entry> entries) {
+    private static int sizeOfEntries(List<Entry> entries, boolean packed) {
         int size = varint(entries.size());
-        for (Entry entry : entries) {
-            size += size(entry);
+        for (int i = 0; i < entries.size(); i++) {
+            int body = body(entries.get(i), packed ? followed(entries, i) : null);
+            size += varint(body) + body;
         }
         return size;
     }
 
     /** Bytes of an entry, its length in front included. */
     static int size(Entry entry) {
-        int body = body(entry);
+        int body = body(entry, null);
         return varint(body) + body;
     }
 
-    private static int body(Entry entry) {
+    private static int sizeOfIdAndStamp(Entry entry, @Nullable Entry before) {
+        if (before == null) {
+            return size(entry.id()) + Long.BYTES;
+        }
+        int restOfKey = entry.id().key().length() - sharedKey(entry, before);
+        return 1 + varint(restOfKey) + restOfKey + Long.BYTES - sharedStamp(entry, before);
+    }
+
+    private static int body(Entry entry, @Nullable Entry before) {
         return 1
-                + size(entry.id())
-                + 2 * Long.BYTES
+                + sizeOfIdAndStamp(entry, before)
+                + Long.BYTES
                 + Long.BYTES * Integer.bitCount(flags(entry) & (OWNED | TIMED | WRITTEN | EXPIRING))
                 + varint(entry.value().length())
                 + entry.value().length()
@@ -253,9 +318,10 @@ final class StateCodec {
      */
     static @Nullable StateFrame read(byte[] source, int from, int to, RepeatedText names) throws WireException {
         StateReader in = new StateReader(source, from, to, names);
-        return switch (in.octet()) {
+        int type = in.octet();
+        return switch (type) {
             case NEWS -> new StateFrame.News(pushed(in), hashes(in), hashes(in));
-            case WANT -> new StateFrame.Want(hashes(in));
+            case WANT -> new StateFrame.Want(hashes(in), (in.appended() & 1) != 0);
             case SUMMARY -> {
                 boolean answer = in.octet() != 0;
                 yield new StateFrame.Summary(in.u32(), answer, in.u64(), in.count(), settled(in));
@@ -263,13 +329,15 @@ final class StateCodec {
             case MORE_CELLS -> new StateFrame.MoreCells(in.u32(), in.count());
             case CELLS -> new StateFrame.Cells(in.u32(), in.count(), settled(in), cells(in));
             case FETCH_ALL -> new StateFrame.FetchAll(in.octet() == 0 ? null : after(in));
-            case CHUNK -> {
+            case CHUNK, PACKED_CHUNK -> {
+                boolean packed = type == PACKED_CHUNK;
                 boolean more = in.octet() != 0;
                 int total = in.count();
                 StateFrame.Settled settled = settled(in);
-                yield new StateFrame.Chunk(entries(in), more, total, settled);
+                yield new StateFrame.Chunk(entries(in, packed), more, total, settled, packed);
             }
-            case OFFER -> new StateFrame.Offer(entries(in));
+            case OFFER -> new StateFrame.Offer(entries(in, false));
+            case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
             default -> null;
         };
     }
@@ -279,7 +347,7 @@ final class StateCodec {
         List<StateFrame.Pushed> pushed = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int hops = in.octet();
-            pushed.add(new StateFrame.Pushed(entry(in), hops));
+            pushed.add(new StateFrame.Pushed(entry(in, null), hops));
         }
         return pushed;
     }
@@ -308,11 +376,11 @@ final class StateCodec {
         return cells;
     }
 
-    private static List<Entry> entries(StateReader in) throws WireException {
-        int count = in.count(MIN_ENTRY_BYTES);
+    private static List<Entry> entries(StateReader in, boolean packed) throws WireException {
+        int count = in.count(packed ? MIN_PACKED_BYTES : MIN_ENTRY_BYTES);
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            entries.add(entry(in));
+            entries.add(entry(in, packed && i > 0 ? entries.get(i - 1) : null));
         }
         return entries;
     }
@@ -328,11 +396,22 @@ final class StateCodec {
         return new EntryId(kind, collection, in.bytes(EntryId.MAX_KEY_BYTES), 0);
     }
 
-    private static Entry entry(StateReader in) throws WireException {
+    private static Entry entry(StateReader in, @Nullable Entry before) throws WireException {
         int end = in.end(in.count());
         int flags = in.octet();
-        EntryId id = id(in);
-        long stamp = in.u64();
+        EntryId id;
+        long stamp;
+        if (before == null || (flags & FOLLOWING) == 0) {
+            id = id(in);
+            stamp = in.u64();
+        } else {
+            int shared = in.octet();
+            Bytes key = in.bytesAfter(before.id().key(), shared & MAX_SHARED_KEY, EntryId.MAX_KEY_BYTES);
+            id = EntryId.first(before.id().kind(), before.id().collection(), key);
+            int ofStamp = shared >>> KEY_BITS;
+            long sent = -1L >>> (ofStamp * Byte.SIZE);
+            stamp = (before.stamp() & ~sent) | in.fixed(Long.BYTES - ofStamp);
+        }
         long hash = in.u64();
         if ((flags & OWNED) != 0) {
             id = new EntryId(id.kind(), id.collection(), id.key(), in.u64());

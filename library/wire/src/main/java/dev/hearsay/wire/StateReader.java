@@ -28,6 +28,11 @@ final class StateReader {
         return source[at++] & 0xFF;
     }
 
+    /** Reads a byte that a later release has appended to a frame; 0 if the frame ends here. */
+    int appended() throws WireException {
+        return at < to ? octet() : 0;
+    }
+
     int u32() throws WireException {
         return (int) fixed(Integer.BYTES);
     }
@@ -81,6 +86,18 @@ final class StateReader {
     Bytes bytes(int most) throws WireException {
         int length = length(most);
         return take(length);
+    }
+
+    /** Reads the bytes that follow the first {@code shared} of {@code start}, and returns all together. */
+    Bytes bytesAfter(Bytes start, int shared, int most) throws WireException {
+        if (shared > start.length()) {
+            throw new WireException(DropReason.MALFORMED, "a state entry shares more of a key than there is");
+        }
+        int length = length(most - shared);
+        byte[] all = Arrays.copyOf(start.toArray(), shared + length);
+        System.arraycopy(source, at, all, shared, length);
+        at += length;
+        return Bytes.adopt(all);
     }
 
     /** Reads a name: not empty, without a zero. */

@@ -140,6 +140,30 @@ class StateCodecTest {
     }
 
     @Test
+    void a_want_says_behind_its_end_that_its_sender_reads_packed_entries() throws WireException {
+        golden("02" + "00" + "01", new StateFrame.Want(List.of(), true));
+    }
+
+    @Test
+    void a_packed_entry_leaves_out_what_it_shares_with_the_one_before() throws WireException {
+        EntryId id = new EntryId(StateKind.MAP, "flags", bytes("6b6c"), 0);
+        Entry next = new Entry(id, 0x0211, false, 0x0211, 0, 0, Bytes.EMPTY, Bytes.EMPTY, 0xCDL);
+        // Six bytes of the stamp are shared, and one of the key.
+        String nextHex = "0f" + "20" + "c1" + "01" + "6c" + "0211" + "00000000000000cd" + "00";
+        List<Entry> entries = List.of(MAP, next, FULL);
+        String list = "03" + MAP_HEX + nextHex + FULL_HEX;
+        golden("17" + "00" + "09" + SETTLED_HEX + list, new StateFrame.Chunk(entries, false, 9, SETTLED, true));
+        golden("18" + list, new StateFrame.Offer(entries, true));
+    }
+
+    @Test
+    void a_packed_key_is_refused_if_it_shares_more_than_there_is_or_gets_too_long() {
+        String rest = "11" + "00".repeat(9);
+        refused(DropReason.MALFORMED, "1802" + MAP_HEX + "0d" + "20" + "e2" + "00" + rest);
+        refused(DropReason.TOO_LONG, "1802" + MAP_HEX + varint(526) + "20" + "e1" + "8004" + "00".repeat(512) + rest);
+    }
+
+    @Test
     void a_type_of_a_later_version_is_an_extension_frame_that_nobody_understands() throws WireException {
         for (String body : List.of("00", "09", "ff0102")) {
             Message unknown = new Message.Extension(1, 5, bytes(body));

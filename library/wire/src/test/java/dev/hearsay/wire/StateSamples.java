@@ -58,12 +58,23 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> chunks() {
-        return Combinators.combine(entries().list().ofMaxSize(6), flags(), counts(), settled())
+        return Combinators.combine(lists(), flags(), counts(), settled(), flags())
                 .as(StateFrame.Chunk::new);
     }
 
     private static Arbitrary<StateFrame> offers() {
-        return entries().list().ofMaxSize(6).map(StateFrame.Offer::new);
+        return Combinators.combine(lists(), flags()).as(StateFrame.Offer::new);
+    }
+
+    /** Unrelated entries, or entries of one collection whose keys and stamps begin alike. */
+    private static Arbitrary<List<Entry>> lists() {
+        Arbitrary<Entry> alike = Combinators.combine(
+                        Arbitraries.integers().between(0, 40), Samples.bytes(3), Arbitraries.longs(), numbers())
+                .as((same, rest, stamp, owner) -> {
+                    Bytes key = Bytes.of("k".repeat(same) + rest.hex());
+                    return Entry.of(new EntryId(1, "m", key, owner), stamp, 1, 0, rest);
+                });
+        return Arbitraries.oneOf(entries().list().ofMaxSize(6), alike.list().ofMaxSize(6));
     }
 
     /** Entries as their writers make them; with what a later version added; and such that nobody can have made. */

@@ -1,6 +1,7 @@
 package dev.hearsay.core.state;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** Splits entries into chunks for a stream. */
@@ -22,5 +23,10 @@ final class Chunks {
             chunk.add(entry);
         }
         return chunk;
+    }
+
+    /** Returns a copy of a chunk to send. A packed one is sorted, so that neighbors have much in common. */
+    static List<Entry> toSend(List<Entry> chunk, boolean packed) {
+        return packed ? chunk.stream().sorted(Comparator.comparing(Entry::id)).toList() : List.copyOf(chunk);
     }
 }

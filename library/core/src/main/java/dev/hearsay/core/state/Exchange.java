@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
  * first, then more until the difference can be decoded, so the cost grows only with the difference. The node fetches
  * the entries that it lacks. In every mode but {@code PULL} it also sends those that the other side lacks.
  *
+ * <p>A hash does not say which of two versions is the later one. So before a large fetch the node takes a sample. If
+ * that has outdated versions, it offers its later entries first, and the other side no longer has what they replace.
+ *
  * <p>A fetch goes chunk by chunk and has no deadline: only a stream that fails or falls silent ends it. A full fetch
  * then resumes after its last entry, with any member.
  */
@@ -54,7 +57,11 @@ final class Exchange {
     /** Hashes in one request over a stream. */
     private static final int STREAM_HASHES = 8192;
 
-    private static final int GROWTH = 3;
+    /** If a difference needs this many times the cells at hand, a quarter of that multiple first improves the estimate. */
+    private static final int LONGEST_STEP = 24;
+
+    /** Entries in a sample. */
+    private static final int SAMPLE = 8;
 
     /** Approximate bytes of an entry in a message, beside its name, key and value. */
     private static final int ENTRY_BYTES = 32;
@@ -118,6 +125,15 @@ final class Exchange {
 
         /** Entries that the other side lacks. */
         List<Entry> toGive = List.of();
+
+        /** Whether the sample has yet to come. */
+        boolean sampling;
+
+        /** The stream of the offer that the fetch waits for, at most until a tick; 0 if there is none. */
+        long offer;
+
+        /** Whether the other side has sent packed entries, and so reads them too. */
+        boolean packs;
 
         /** Whether this is a full fetch, and whether it resumes an earlier one. */
         boolean bulk;
@@ -224,6 +240,7 @@ final class Exchange {
         }
         if (running != null && running.stream == 0 && !running.missing.isEmpty()) {
             running.overStreams = true;
+            running.offer = 0;
             want(running, List.copyOf(running.missing), out);
             return;
         }
@@ -414,9 +431,10 @@ final class Exchange {
             return;
         }
         running.cells = size;
-        Sketch.Difference difference = table.sketch(running.cells).minus(cells.cells());
+        Sketch sketch = table.sketch(size);
+        Sketch.Difference difference = sketch.minus(cells.cells());
         if (difference == null) {
-            askForMore(running, cells.count(), now, out);
+            askForMore(running, cells.count(), sketch.needed(cells.cells()), now, out);
             return;
         }
         List<Entry> onlyHere = table.findAll(difference.here());
@@ -438,8 +456,10 @@ final class Exchange {
         }
     }
 
-    private void askForMore(OpenExchange running, int count, long now, Outbox out) {
-        int next = Math.max(PACKET_CELLS, Math.min(MAX_CELLS, running.cells * GROWTH));
+    private void askForMore(OpenExchange running, int count, double needed, long now, Outbox out) {
+        double longest = (double) LONGEST_STEP * running.cells;
+        double step = needed > longest ? longest / 4 : Math.max(needed, 1.25 * running.cells);
+        int next = (int) Math.max(PACKET_CELLS, Math.min(MAX_CELLS, step));
         if (running.cells >= MAX_CELLS) {
             fetchAll(running, count, now, out);
         } else if (running.cells < PACKET_CELLS && !running.askedForMore) {
@@ -464,11 +484,13 @@ final class Exchange {
             running.toGive.removeIf(spreading::tells);
         }
         running.later.addAll(onlyThere);
+        running.sampling = Math.min(running.toGive.size(), onlyThere.size()) > PACKET_HASHES;
         fetchNext(running, now, out);
     }
 
     private void fetchNext(OpenExchange running, long now, Outbox out) {
-        while (running.missing.size() < running.batch && !running.later.isEmpty()) {
+        int batch = running.sampling ? SAMPLE : running.batch;
+        while (running.missing.size() < batch && !running.later.isEmpty()) {
             long hash = running.later.remove();
             if (!table.contains(hash)) {
                 running.missing.add(hash);
@@ -476,7 +498,7 @@ final class Exchange {
         }
         if (running.missing.isEmpty()) {
             give(running, now, out);
-        } else {
+        } else if (running.offer == 0) {
             want(running, List.copyOf(running.missing), out);
         }
     }
@@ -486,12 +508,11 @@ final class Exchange {
             // The next tick asks for whatever is still missing.
             return;
         }
-        StateFrame.Want want = new StateFrame.Want(hashes);
         counters.add(Counter.STATE_WANTED, hashes.size());
-        if (hashes.size() <= PACKET_HASHES && !running.overStreams) {
-            sending.packet(running.with.address(), want, out);
+        if (hashes.size() <= PACKET_HASHES && !running.overStreams && !running.sampling) {
+            sending.packet(running.with.address(), new StateFrame.Want(hashes), out);
         } else {
-            running.stream = sending.request(running.with.address(), want, out);
+            running.stream = sending.request(running.with.address(), new StateFrame.Want(hashes, true), out);
         }
     }
 
@@ -522,7 +543,7 @@ final class Exchange {
             caughtUp(running, now, out);
         }
         if (entries.size() > PACKET_HASHES) {
-            offers.offer(running.with.address(), entries, out);
+            offers.offer(running.with.address(), entries, running.packs, out);
         } else if (!entries.isEmpty()) {
             entries.removeIf(entry -> !table.contains(entry.hash()) || !merging.sound(entry, out));
             spreading.sendTo(running.with, entries, now, out);
@@ -573,17 +594,47 @@ final class Exchange {
         for (Entry entry : chunk.entries()) {
             receiver.receive(sender, entry, hops, now, out);
         }
+        if (open != null && open.offer == stream) {
+            open.offer = 0;
+            fetchNext(open, now, out);
+        }
         if (running == null) {
             return;
         }
         running.stream = 0;
+        running.packs = chunk.packed();
         running.theirs = chunk.settled();
         running.fetched += chunk.entries().size();
         if (running.bulk) {
             nextOfAll(running, chunk, now, out);
+        } else if (running.sampling) {
+            afterSample(running, chunk.entries(), now, out);
         } else {
             nextOfWanted(running, chunk.more() && running.missing.size() < asked, chunk, now, out);
         }
+    }
+
+    /** Offers the entries that are likely to be the later versions, and goes on with the fetch. */
+    private void afterSample(OpenExchange running, List<Entry> sample, long now, Outbox out) {
+        List<Entry> outdated = new ArrayList<>(sample);
+        outdated.removeIf(entry -> !isOutdated(entry));
+        if (!outdated.isEmpty()) {
+            running.toGive.stream().filter(this::isOutdated).forEach(outdated::add);
+            long latest = outdated.stream().mapToLong(Entry::time).max().orElse(0);
+            List<Entry> later = new ArrayList<>(running.toGive);
+            later.removeIf(entry -> entry.time() <= latest || !table.contains(entry.hash()));
+            running.offer = offers.offer(running.with.address(), later, running.packs, out);
+            if (running.offer != 0) {
+                running.toGive.removeIf(entry -> entry.time() > latest);
+            }
+        }
+        running.sampling = false;
+        fetchNext(running, now, out);
+    }
+
+    private boolean isOutdated(Entry version) {
+        Entry known = table.find(version.id());
+        return known != null && known.supersedes(version);
     }
 
     private void nextOfAll(OpenExchange running, StateFrame.Chunk chunk, long now, Outbox out) {

@@ -34,12 +34,19 @@ final class Offers {
         this.merging = merging;
     }
 
-    /** Offers the first chunk of these entries, unless there are none or an offer is under way. */
-    void offer(Address to, Iterable<Entry> entries, Outbox out) {
+    /**
+     * Offers the first chunk of these entries, unless there are none or an offer is under way.
+     *
+     * @param packed whether the receiver has shown that it reads packed entries
+     * @return the offer's stream; 0 if there is no offer
+     */
+    long offer(Address to, Iterable<Entry> entries, boolean packed, Outbox out) {
         List<Entry> chunk = stream == 0 ? merging.soundChunk(entries, out) : List.of();
-        if (!chunk.isEmpty()) {
-            stream = sending.request(to, new StateFrame.Offer(chunk), out);
+        if (chunk.isEmpty()) {
+            return 0;
         }
+        stream = sending.request(to, new StateFrame.Offer(Chunks.toSend(chunk, packed), packed), out);
+        return stream;
     }
 
     /** Offers what only this node has to the seed of a join, or to another member if the seed takes no part. */
@@ -56,7 +63,7 @@ final class Offers {
         if (due && to != null) {
             tried.add(to.name());
             // The newest first: the others may have older ones from an earlier process, and one chunk may not hold all.
-            offer(to.address(), unreplicated.entries().descendingSet(), out);
+            offer(to.address(), unreplicated.entries().descendingSet(), false, out);
         } else {
             tried.clear();
         }

@@ -330,7 +330,7 @@ public final class SharedState {
             List<Entry> found = table.findAll(want.hashes());
             List<Entry> first = merging.soundChunk(found, out);
             handoff.onFetched(now);
-            reply(stream, first, first.size() < found.size(), now, out);
+            reply(stream, first, first.size() < found.size(), want.packed(), now, out);
         } else if (frame instanceof StateFrame.FetchAll all) {
             NavigableMap<EntryId, Entry> rest =
                     all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
@@ -338,7 +338,7 @@ public final class SharedState {
             boolean more = !chunk.isEmpty()
                     && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
             handoff.onFetched(now);
-            reply(stream, chunk, more, now, out);
+            reply(stream, chunk, more, false, now, out);
         } else if (frame instanceof StateFrame.Offer offer) {
             onOffer(stream, offer, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
@@ -356,17 +356,18 @@ public final class SharedState {
                 givenUp.add(entry.givenUp());
             }
         }
-        reply(stream, givenUp, handoff.begun() || merging.refusals() != refusals, now, out);
+        reply(stream, givenUp, handoff.begun() || merging.refusals() != refusals, false, now, out);
     }
 
-    private void reply(long stream, List<Entry> entries, boolean more, long now, Outbox out) {
+    private void reply(long stream, List<Entry> entries, boolean more, boolean packed, long now, Outbox out) {
         int news = entries.stream()
                 .filter(spreading::tells)
                 .mapToInt(sending::bytes)
                 .sum();
         sending.reply(
                 stream,
-                new StateFrame.Chunk(List.copyOf(entries), more, table.size(), tombstones.settled(now)),
+                new StateFrame.Chunk(
+                        Chunks.toSend(entries, packed), more, table.size(), tombstones.settled(now), packed),
                 news,
                 out);
     }

@@ -17,6 +17,12 @@ import org.jspecify.annotations.Nullable;
  * / 2).
  */
 public final class Sketch {
+    /** In earlier cells, {@link #next} is too far from the exact probabilities for an estimate. */
+    private static final int FIRST_REGULAR_CELL = 4;
+
+    /** Cells that decode a large difference, for each hash in it. */
+    private static final double CELLS_PER_HASH = 1.4;
+
     private final long[] sums;
     private final int[] checks;
     private final int[] counts;
@@ -99,6 +105,25 @@ public final class Sketch {
             rest.counts[i] = counts[i] - cell.count();
         }
         return rest.peel();
+    }
+
+    /**
+     * Estimates from too few cells how many would decode the difference, with a margin of two standard errors. Each of
+     * d differing hashes adds 1 or -1 to the difference of a cell's counts with probability p, so its variance is
+     * d p (1 - p).
+     *
+     * @param there cells of the other set, at least one, and at most as many as here
+     */
+    double needed(List<StateFrame.Cell> there) {
+        double net = (double) counts[0] - there.get(0).count();
+        double sum = 0;
+        for (int i = FIRST_REGULAR_CELL; i < there.size(); i++) {
+            double p = 2.0 / (i + 2);
+            double deviation = (double) counts[i] - there.get(i).count() - net * p;
+            sum += deviation * deviation / (p * (1 - p));
+        }
+        double different = Math.max(Math.abs(net), sum / Math.max(1, there.size() - FIRST_REGULAR_CELL));
+        return CELLS_PER_HASH * different * (1 + 2 * Math.sqrt(2.0 / there.size()));
     }
 
     /** Removes each hash that is alone in a cell, until the cells are empty. Returns null if that gets stuck. */

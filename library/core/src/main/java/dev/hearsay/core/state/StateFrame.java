@@ -31,8 +31,17 @@ public sealed interface StateFrame {
         public static final News NOTHING = new News(List.of(), List.of(), List.of());
     }
 
-    /** Requests entries. The answer is {@link News} in a packet, and a {@link Chunk} on a stream. */
-    record Want(List<Long> hashes) implements StateFrame {}
+    /**
+     * Requests entries. The answer is {@link News} in a packet, and a {@link Chunk} on a stream.
+     *
+     * @param packed whether the sender reads a packed chunk. Members of earlier releases skip this
+     */
+    record Want(List<Long> hashes, boolean packed) implements StateFrame {
+        /** Requests entries that are not packed. */
+        public Want(List<Long> hashes) {
+            this(hashes, false);
+        }
+    }
 
     /**
      * Begins an exchange, in a packet of a few bytes. A member with the same state answers with its own summary, any
@@ -106,12 +115,25 @@ public sealed interface StateFrame {
      *     as well
      * @param total how many the sender has in all
      * @param settled see {@link Summary}
+     * @param packed whether each entry leaves out what it shares with the one before. Only a {@link Want} can allow that
      */
-    record Chunk(List<Entry> entries, boolean more, int total, Settled settled) implements StateFrame {}
+    record Chunk(List<Entry> entries, boolean more, int total, Settled settled, boolean packed) implements StateFrame {
+        /** Creates a chunk that is not packed. */
+        public Chunk(List<Entry> entries, boolean more, int total, Settled settled) {
+            this(entries, more, total, settled, false);
+        }
+    }
 
     /**
      * Entries that the other side lacks, over a stream. The answer is a {@link Chunk} that names the versions which the
      * sender should drop.
+     *
+     * @param packed as in a {@link Chunk}; only after the receiver has sent a packed one
      */
-    record Offer(List<Entry> entries) implements StateFrame {}
+    record Offer(List<Entry> entries, boolean packed) implements StateFrame {
+        /** Creates an offer that is not packed. */
+        public Offer(List<Entry> entries) {
+            this(entries, false);
+        }
+    }
 }

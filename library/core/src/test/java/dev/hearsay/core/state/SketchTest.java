@@ -97,6 +97,22 @@ class SketchTest {
         assertTrue(overhead <= mostOverhead, overhead + " cells for each");
     }
 
+    @ParameterizedTest
+    @CsvSource({"200, 64, 2.0", "2000, 64, 2.0", "2000, 384, 1.7"})
+    void too_few_cells_tell_how_many_are_mostly_enough(int different, int cells, double mostOverhead) {
+        int tries = 20;
+        int enough = 0;
+        long all = 0;
+        for (int seed = 0; seed < tries; seed++) {
+            Sets sets = new Sets(100, different, 4 * different, seed);
+            int needed = (int) sets.left.needed(sets.right.cells(cells));
+            enough += sets.read(needed) ? 1 : 0;
+            all += needed;
+        }
+        assertTrue(enough >= 16, enough + " of " + tries);
+        assertTrue(all <= mostOverhead * different * tries, all + " cells");
+    }
+
     @Property(tries = 150)
     void twice_as_many_cells_and_a_few_are_enough_and_too_few_never_say_anything_wrong(
             @ForAll @IntRange(max = 300) int different, @ForAll @IntRange(max = 500) int shared, @ForAll long seed) {
