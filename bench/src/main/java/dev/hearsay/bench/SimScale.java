@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class SimScale {
     private SimScale() {}
 
-    /** Runs the benchmark. Arguments: number of nodes (10,000), virtual seconds (60), seed (1). */
+    /** Runs the benchmark. Arguments: number of nodes (10,000), virtual seconds (60), seed (1), and {@code power} for a loss of power. */
     public static void main(String[] arguments) {
         int nodes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 10_000;
         int seconds = arguments.length > 1 ? Integer.parseInt(arguments[1]) : 60;
@@ -36,7 +36,13 @@ public final class SimScale {
         long run = System.nanoTime();
         long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         int crash = seconds / 4;
-        sim.run(Duration.ofSeconds(crash)).crash(nodes / 2);
+        sim.run(Duration.ofSeconds(crash));
+        report.line("idle", (double) sim.totals().bytes() / nodes / crash, "bytes of packets a second, each node");
+        if (arguments.length > 3 && arguments[3].equals("power")) {
+            sim.powerOff(nodes / 2);
+        } else {
+            sim.crash(nodes / 2);
+        }
         AtomicInteger knowing = new AtomicInteger();
         Duration[] known = new Duration[2];
         sim.listen(new Simulation.Listener() {

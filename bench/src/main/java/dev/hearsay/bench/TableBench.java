@@ -4,12 +4,15 @@ import dev.hearsay.bench.wire.NewsTraffic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
+import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.wire.DropCounters;
+import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.PacketCodec;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.WireConfig;
@@ -47,6 +50,9 @@ public final class TableBench {
             return records;
         });
         report.line("record", record, "bytes per member: name, address, tags, versions, claim");
+        List<Claim> claims = records.stream().map(Member::claim).toList();
+        double sent = new MemberlistSizes().of(new StreamMessage.PushPull(true, claims, null));
+        report.line("push_pull", sent / members, "bytes per member, without the layer above");
         double least = Double.MAX_VALUE;
         double most = 0;
         for (int part = members / 2; part <= members; part += Math.max(1, members / 32)) {
