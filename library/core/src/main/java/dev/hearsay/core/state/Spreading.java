@@ -68,6 +68,10 @@ final class Spreading {
     private int number;
 
     private boolean waiting;
+
+    /** Whether the next round has this node's write after a quiet time, which is mailed at once. */
+    private boolean afterQuiet;
+
     private boolean hadRound;
     private long lastRound;
 
@@ -128,15 +132,24 @@ final class Spreading {
         if (hops == StateFrame.Pushed.OLD || !spreads()) {
             return;
         }
-        recent = size() == 0 && now - lastRound > config.roundNanos() ? 1 : recent + 1;
+        boolean quiet = size() == 0 && now - lastRound > config.roundNanos();
+        boolean own = hops == 0 && entry.writer() == replica;
+        recent = quiet ? 1 : recent + 1;
+        long delay = firstDelay;
+        if (quiet && own && mails() && firstDelay > 0 && firstDelay < config.roundNanos()) {
+            afterQuiet = true;
+            delay = 0;
+        }
         if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MAX_ENTRIES) {
             leastReceipt = receipts.isEmpty() ? entry.stamp() : Math.min(leastReceipt, entry.stamp());
             receipts.append(entry.hash());
             recentMail.add(entry.hash());
-        } else if (hot.add(new HotEntry(entry, hops, hops == 0 && entry.writer() == replica))) {
+            // Announcements only repair a loss, and must not compete with the mail.
+            delay = quiet ? config.roundNanos() : firstDelay;
+        } else if (hot.add(new HotEntry(entry, hops, own))) {
             counters.count(Counter.STATE_HOT_DROPPED);
         }
-        schedule(now, firstDelay, out);
+        schedule(now, delay, out);
     }
 
     /** Sends a member the entries that it has asked for or lacks, as far as the byte budgets allow. */
@@ -195,7 +208,8 @@ final class Spreading {
             return;
         }
         List<HotEntry> news = hot.inTurn();
-        boolean mailed = recent >= BUSY_ENTRIES && mails() && mail(news, now, out);
+        boolean mailed = (afterQuiet || recent >= BUSY_ENTRIES) && mails() && mail(news, now, out);
+        afterQuiet = false;
         PacketFiller filler = sending.filler();
         int young = switchHops();
         for (HotEntry each : news) {
