@@ -36,6 +36,12 @@ final class HearsayPubSub implements PubSub {
     }
 
     @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // The subscribers notice a message that was refused.
+    public void pipeline(byte[] payload) {
+        publisher.topic("bench").publish(payload);
+    }
+
+    @Override
     public void close() {
         nodes.forEach(Cluster::close);
     }

@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a {@link TopicTrial} for each system, without and with faults, each in its own network namespace. */
+/** Runs the trials of each row for each system, each in its own network namespace. */
 public final class TopicBench {
     private static final String NETWORK = "PATH=$PATH:/usr/sbin; ip link set lo mtu 1500 up";
 
@@ -13,40 +13,59 @@ public final class TopicBench {
     private static final String LOSS =
             " gso_max_segs 1 && iptables -A INPUT -m statistic --mode random --probability 0.05 -j DROP";
 
-    private static final List<String> SYSTEMS = List.of("hearsay", "redis");
+    private static final List<String> ROWS = List.of("large", "faults", "small");
+    private static final List<String> SYSTEMS = List.of("hearsay", "redis", "nats");
 
     private TopicBench() {}
 
-    /** Takes the number of messages, and a system. */
+    /** Takes the number of large messages, rows and systems. */
     public static void main(String[] args) throws IOException, InterruptedException {
-        String messages = args.length > 0 ? args[0] : "21";
-        List<String> systems = args.length > 1 ? List.of(args).subList(1, args.length) : SYSTEMS;
-        if (!messages.matches("[1-9][0-9]{0,3}") || !SYSTEMS.containsAll(systems)) {
-            System.err.println("usage: bench/run topics [MESSAGES, 1 to 9999] [hearsay|redis]");
+        List<String> words = new ArrayList<>(List.of(args));
+        String messages = args.length > 0 && args[0].matches("[1-9][0-9]{0,3}") ? words.remove(0) : "21";
+        if (!words.stream().allMatch(word -> ROWS.contains(word) || SYSTEMS.contains(word))) {
+            System.err.println(
+                    "usage: bench/run topics [MESSAGES, 1 to 9999] [large|faults|small]... [hearsay|redis|nats]...");
             System.exit(2);
         }
-        System.out.println(
-                "1 MB to 20 subscribers. Delay: until the last has it. Bytes: on the wire, divided by 20 MB a message.");
-        for (boolean faults : new boolean[] {false, true}) {
-            for (String system : systems) {
-                List<String> command = new ArrayList<>(List.of(
-                        "unshare", "-rn", "sh", "-c", NETWORK + (faults ? LOSS : "") + " && exec \"$@\"", "sh"));
-                command.add(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString());
-                command.addAll(List.of(
-                        "-Xms2g",
-                        "-Xmx2g",
-                        "-Xmn1g",
-                        "-XX:+AlwaysPreTouch",
-                        "-XX:+UseParallelGC",
-                        "-cp",
-                        System.getProperty("java.class.path")));
-                command.addAll(List.of(TopicTrial.class.getName(), system, messages, Boolean.toString(faults)));
-                if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
-                    throw new IOException(
-                            "the trial failed. It needs ip, iptables, redis-server and the right to run 'unshare -rn'");
-                }
+        for (String row : chosen(ROWS, words)) {
+            boolean small = row.equals("small");
+            boolean faults = row.equals("faults");
+            System.out.println(
+                    small
+                            ? "64 bytes to 20 subscribers, with at most 16,000 messages in flight. Each gets every message."
+                            : "1 MB to 20 subscribers. Delay: until the last has it. Bytes: on the wire, divided by 20 MB a message.");
+            for (String system : chosen(SYSTEMS, words)) {
+                run(
+                        faults,
+                        small
+                                ? List.of(RateTrial.class.getName(), system)
+                                : List.of(TopicTrial.class.getName(), system, messages, Boolean.toString(faults)));
             }
+        }
+    }
+
+    /** Returns those that the words name, or all if they name none. */
+    private static List<String> chosen(List<String> all, List<String> words) {
+        List<String> named = words.stream().filter(all::contains).toList();
+        return named.isEmpty() ? all : named;
+    }
+
+    private static void run(boolean loss, List<String> trial) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(
+                List.of("unshare", "-rn", "sh", "-c", NETWORK + (loss ? LOSS : "") + " && exec \"$@\"", "sh"));
+        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of(
+                "-Xms2g",
+                "-Xmx2g",
+                "-Xmn1g",
+                "-XX:+AlwaysPreTouch",
+                "-XX:+UseParallelGC",
+                "-cp",
+                System.getProperty("java.class.path")));
+        command.addAll(trial);
+        if (new ProcessBuilder(command).inheritIO().start().waitFor() != 0) {
+            throw new IOException(
+                    "the trial failed. It needs ip, iptables, redis-server, nats-server and the right to run 'unshare -rn'");
         }
     }
 }

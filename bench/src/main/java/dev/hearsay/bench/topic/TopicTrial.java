@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 /** Publishes at a steady pace, and prints one line. Delays and losses are those of the subscribers that stay. */
 public final class TopicTrial {
-    private static final int SUBSCRIBERS = 20;
+    static final int SUBSCRIBERS = 20;
     private static final int BYTES = 1_000_000;
     private static final int MESSAGES_PER_KILL = 10;
     private static final int MAX_VICTIMS = 5;
@@ -35,7 +35,7 @@ public final class TopicTrial {
     /** Takes the system, the number of messages, and whether there are faults. */
     public static void main(String[] args) throws Exception {
         boolean faults = Boolean.parseBoolean(args[2]);
-        try (PubSub system = args[0].equals("redis") ? new RedisPubSub() : new HearsayPubSub()) {
+        try (PubSub system = PubSub.start(args[0])) {
             String result = new TopicTrial(system, Integer.parseInt(args[1]), faults)
                     .run(Duration.ofMillis(faults ? 1000 : 300));
             System.out.printf("%-8s %-15s %s%n", args[0], faults ? "5 % loss, kills" : "no faults", result);

@@ -1,4 +1,4 @@
-/** A large message to many subscribers, by a topic and by Redis. */
+/** Large and small messages to many subscribers, by a topic, by Redis and by NATS. */
 @NullMarked
 package dev.hearsay.bench.topic;
 
