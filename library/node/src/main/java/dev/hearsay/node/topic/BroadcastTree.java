@@ -119,17 +119,17 @@ final class BroadcastTree {
         }
     }
 
-    void append(byte[] payload, long published) {
+    void append(Batch batch, long published) {
         lastPublished = published;
         flowing = true;
         retired = false;
-        log.append(payload, published);
+        long first = log.next();
+        log.append(batch, published);
         spread();
-        long sequence = log.next() - 1;
         if (!overtaken(published)) {
-            topic.onMessage(this, sequence, payload);
-        } else if (sequence >= liveFrom) {
-            topic.onGap(id, sequence, sequence);
+            topic.onMessages(this, first, batch);
+        } else if (log.next() > liveFrom) {
+            topic.onGap(id, Math.max(first, liveFrom), log.next() - 1);
         }
     }
 
@@ -144,10 +144,11 @@ final class BroadcastTree {
                 parent.onLazy(edge);
                 confirm(edge);
             }
-            case GRAFT -> edge.onGraft(head);
+            case GRAFT -> edge.onGraft(head, body);
             case PRUNE -> edge.onPrune();
             case PUSHING -> onPushing(edge, head);
-            case GOSSIP -> onGossip(edge, head, body);
+            case GOSSIP -> onGossip(edge, head, Batch.of(body));
+            case BATCH -> onBatch(edge, head, body);
         }
         parent.review();
     }
@@ -171,15 +172,27 @@ final class BroadcastTree {
         }
     }
 
-    private void onGossip(Edge edge, TopicHead head, byte[] body) {
+    private void onBatch(Edge edge, TopicHead head, byte[] body) {
+        Batch batch = Batch.decode(body);
+        if (batch == null || head.sequence() + batch.count() > head.next()) {
+            context.counters().add(TopicCount.FRAMES_DROPPED, 1);
+        } else {
+            onGossip(edge, head, batch);
+        }
+    }
+
+    private void onGossip(Edge edge, TopicHead head, Batch batch) {
+        // A former parent may have sent the start of the batch.
+        long known = log.next() - head.sequence();
         if (!flowing && awaitsEarlierSession()) {
             parent.forget(edge);
-        } else if (head.sequence() == log.next()) {
-            context.counters().add(TopicCount.RECEIVED, 1);
-            append(body, context.now() - head.detail());
+        } else if (known >= 0 && known < batch.count()) {
+            context.counters().add(TopicCount.DUPLICATES, known);
+            context.counters().add(TopicCount.RECEIVED, batch.count() - known);
+            append(batch.from((int) known), context.now() - head.detail());
             confirm(edge);
         } else {
-            context.counters().add(TopicCount.DUPLICATES, 1);
+            context.counters().add(TopicCount.DUPLICATES, batch.count());
         }
         if (!parent.is(edge)) {
             edge.prune();

@@ -11,6 +11,9 @@ final class Edge {
 
     private static final byte[] NO_BODY = {};
 
+    /** The body of a graft, whose lowest bit asks for batches. Earlier releases send none, and ignore it. */
+    private static final byte[] TAKES_BATCHES = {1};
+
     private final TopicContext context;
     private final StreamId stream;
     private final MessageLog log;
@@ -29,6 +32,7 @@ final class Edge {
     /** The next message to push; 0 while the edge is lazy. */
     private long cursor;
 
+    private boolean takesBatches;
     private long graftedFrom;
     private long liveFrom;
     private long announced;
@@ -83,7 +87,8 @@ final class Edge {
         }
     }
 
-    void onGraft(TopicHead head) {
+    void onGraft(TopicHead head, byte[] body) {
+        takesBatches = body.length > 0 && (body[0] & TAKES_BATCHES[0]) != 0;
         if (log.started()) {
             liveFrom = head.sequence() == 0 ? log.firstSince(head.detail()) : 0;
             cursor = head.sequence() == 0 ? log.historyBefore(liveFrom) : head.sequence();
@@ -128,7 +133,11 @@ final class Edge {
         if (request != null) {
             TopicHead.Type type = request;
             request = null;
-            return frame(type, log.next(), clockOffset == null ? 0 : subscribedAt + clockOffset, NO_BODY);
+            return frame(
+                    type,
+                    log.next(),
+                    clockOffset == null ? 0 : subscribedAt + clockOffset,
+                    type == TopicHead.Type.GRAFT ? TAKES_BATCHES : NO_BODY);
         }
         boolean due = announcementDue;
         boolean unannounced = announced <= cursor;
@@ -137,14 +146,21 @@ final class Edge {
         if (cursor == 0) {
             return frame(TopicHead.Type.IHAVE, 0, context.now(), NO_BODY);
         }
-        if (due || cursor < log.first() || (unannounced && log.get(cursor).payload().length > LONG_MESSAGE_BYTES)) {
+        if (due || cursor < log.first() || (unannounced && log.get(cursor).batch().body().length > LONG_MESSAGE_BYTES)) {
             cursor = Math.max(cursor, log.first());
             // Not the cursor: a child that has pruned and grafted meanwhile would take it for a gap.
             return frame(TopicHead.Type.PUSHING, Math.max(graftedFrom, log.first()), liveFrom, NO_BODY);
         }
-        MessageLog.Kept message = log.get(cursor);
+        MessageLog.Kept kept = log.get(cursor);
+        long sequence = cursor;
+        int index = kept.index(sequence);
+        Batch batch = takesBatches ? kept.batch().from(index) : Batch.of(kept.batch().payload(index));
+        cursor += batch.count();
         return frame(
-                TopicHead.Type.GOSSIP, cursor++, Math.max(0, context.now() - message.published()), message.payload());
+                batch.count() == 1 ? TopicHead.Type.GOSSIP : TopicHead.Type.BATCH,
+                sequence,
+                Math.max(0, context.now() - kept.published()),
+                batch.body());
     }
 
     private Frame frame(TopicHead.Type type, long sequence, long detail, byte[] body) {

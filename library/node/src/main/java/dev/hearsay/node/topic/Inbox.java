@@ -18,11 +18,10 @@ public final class Inbox {
     private static final String WAKE = "a message of a topic";
     private static final byte[] NO_PAYLOAD = {};
 
-    /** A message, or a gap if there is no payload. */
-    @SuppressWarnings("ArrayRecordComponent") // Never compared, and shared with the log to save a copy.
-    private record Item(StreamId stream, long first, long last, byte @Nullable [] payload) {
+    /** The last messages of a batch, or a gap if there is none. */
+    private record Item(StreamId stream, long first, long last, @Nullable Batch batch) {
         long weight() {
-            return MessageLog.weight(payload == null ? NO_PAYLOAD : payload);
+            return batch == null ? Batch.weight(NO_PAYLOAD) : batch.weight();
         }
     }
 
@@ -45,8 +44,8 @@ public final class Inbox {
         this.calls = new ListenerQueue<>(wake -> deliverOne(), wake -> 1, 1, callbacks, new AtomicLong(), () -> {});
     }
 
-    void message(StreamId stream, long sequence, byte[] payload) {
-        add(new Item(stream, sequence, sequence, payload));
+    void messages(StreamId stream, long first, Batch batch) {
+        add(new Item(stream, first, first + batch.count() - 1, batch));
         calls.offer(WAKE);
     }
 
@@ -82,12 +81,17 @@ public final class Inbox {
         }
     }
 
+    /** Returns a gap, or an item whose first message is due. Its other messages stay. */
     private synchronized @Nullable Item take() {
         if (!overflow.isEmpty()) {
             return overflow.remove(overflow.keySet().iterator().next());
         }
         Item item = items.poll();
-        bytes -= item == null ? 0 : item.weight();
+        if (item != null && item.batch != null && item.first < item.last) {
+            items.addFirst(new Item(item.stream, item.first + 1, item.last, item.batch));
+        } else if (item != null) {
+            bytes -= item.weight();
+        }
         return item;
     }
 
@@ -98,12 +102,13 @@ public final class Inbox {
         }
         calls.offer(WAKE);
         StreamId stream = item.stream;
-        if (item.payload == null) {
+        if (item.batch == null) {
             Gap gap = new Gap(stream.publisher(), stream.session(), item.first, item.last);
             counters.add(TopicCount.MISSED, gap.count());
             listener.onGap(gap);
         } else {
-            listener.onMessage(new TopicMessage<>(stream.publisher(), stream.session(), item.first, item.payload));
+            byte[] payload = item.batch.payload(item.batch.count() - 1 - (int) (item.last - item.first));
+            listener.onMessage(new TopicMessage<>(stream.publisher(), stream.session(), item.first, payload));
         }
     }
 }

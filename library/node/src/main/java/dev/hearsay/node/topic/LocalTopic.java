@@ -91,23 +91,26 @@ final class LocalTopic {
         return followers.isEmpty() && confirmations.isEmpty();
     }
 
-    void publish(byte[] payload, Topics.Outcome outcome) {
+    void publish(Publication publication) {
         if (own == null) {
             Directory directory = context.directory();
             own = new BroadcastTree(context, this, new StreamId(name, directory.self(), directory.newSession()));
             trees.put(own.id(), own);
             own.start(1, 1);
         }
-        own.append(payload, context.now());
-        if (subscribers.isEmpty()) {
-            outcome.accept(null);
-        } else {
-            MessageLog log = own.log();
-            log.countUnconfirmed(1);
-            confirmations.await(log.next() - 1, failure -> {
-                log.countUnconfirmed(-1);
-                outcome.accept(failure);
-            });
+        MessageLog log = own.log();
+        long sequence = log.next();
+        own.append(publication.batch(), context.now());
+        for (Topics.Outcome outcome : publication.outcomes()) {
+            if (subscribers.isEmpty()) {
+                outcome.accept(null);
+            } else {
+                log.countUnconfirmed(1);
+                confirmations.await(sequence++, failure -> {
+                    log.countUnconfirmed(-1);
+                    outcome.accept(failure);
+                });
+            }
         }
     }
 
@@ -125,8 +128,10 @@ final class LocalTopic {
         for (BroadcastTree tree : inOrder) {
             long start = tree.startFor(history);
             follower.starts.put(tree.id(), start);
-            for (long sequence = start; sequence < tree.log().next(); sequence++) {
-                inbox.message(tree.id(), sequence, tree.log().get(sequence).payload());
+            while (start < tree.log().next()) {
+                MessageLog.Kept kept = tree.log().get(start);
+                inbox.messages(tree.id(), start, kept.batch().from(kept.index(start)));
+                start = kept.next();
             }
         }
     }
@@ -166,12 +171,13 @@ final class LocalTopic {
         }
     }
 
-    void onMessage(BroadcastTree tree, long sequence, byte[] payload) {
+    void onMessages(BroadcastTree tree, long first, Batch batch) {
         StreamId stream = tree.id();
         lastDelivered.put(stream.publisher(), tree);
         for (Follower follower : followers) {
-            if (sequence >= follower.starts.getOrDefault(stream, 0L)) {
-                follower.inbox.message(stream, sequence, payload);
+            long start = Math.max(first, follower.starts.getOrDefault(stream, 0L));
+            if (start < first + batch.count()) {
+                follower.inbox.messages(stream, start, batch.from((int) (start - first)));
             }
         }
     }

@@ -3,19 +3,24 @@ package dev.hearsay.node.topic;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.topic.Topic;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /** The newest messages of one stream, without holes. Times are nanoseconds of this node's clock. */
 final class MessageLog {
-    /** Counted for each message, so that empty ones are bounded too. */
-    private static final int OVERHEAD_BYTES = 128;
+    /** A batch whose messages are numbered from {@code first}. */
+    record Kept(long first, Batch batch, long published, long position) {
+        long next() {
+            return first + batch.count();
+        }
 
-    @SuppressWarnings("ArrayRecordComponent") // Never compared, and shared with frames to save a copy.
-    record Kept(byte[] payload, long published, long position) {}
+        int index(long sequence) {
+            return (int) (sequence - first);
+        }
+    }
 
     private final Retention retention;
-    private final Map<Long, Kept> messages = new TreeMap<>();
+    private final NavigableMap<Long, Kept> batches = new TreeMap<>();
     private long first;
     private long next;
     private long bytes;
@@ -26,10 +31,6 @@ final class MessageLog {
 
     MessageLog(Retention retention) {
         this.retention = retention;
-    }
-
-    static long weight(byte[] payload) {
-        return (long) OVERHEAD_BYTES + payload.length;
     }
 
     long first() {
@@ -48,8 +49,9 @@ final class MessageLog {
         return next > 0;
     }
 
+    /** Returns the batch with a message that the log holds. */
     Kept get(long sequence) {
-        return requireNonNull(messages.get(sequence));
+        return requireNonNull(batches.floorEntry(sequence)).getValue();
     }
 
     /** Empties the log and continues at a sequence, whose predecessors were published by the given time. */
@@ -60,9 +62,10 @@ final class MessageLog {
         horizon = time;
     }
 
-    void append(byte[] payload, long published) {
-        messages.put(next++, new Kept(payload, published, retention.add(weight(payload))));
-        bytes += weight(payload);
+    void append(Batch batch, long published) {
+        batches.put(next, new Kept(next, batch, published, retention.add(batch.weight())));
+        next += batch.count();
+        bytes += batch.weight();
     }
 
     /** Changes how many of the newest messages wait for a confirmation. */
@@ -70,15 +73,16 @@ final class MessageLog {
         unconfirmed += more;
     }
 
-    boolean allUnconfirmed() {
-        return next - first <= unconfirmed;
+    /** Returns whether a message of the oldest batch waits for a confirmation. */
+    boolean oldestUnconfirmed() {
+        return get(first).next() > next - unconfirmed;
     }
 
     /** Returns the first message that may have been published since the time; 1 if the log does not reach back so far. */
     long firstSince(long time) {
         long sequence = next;
         while (sequence > first && get(sequence - 1).published - time >= 0) {
-            sequence--;
+            sequence = get(sequence - 1).first;
         }
         return sequence == first && horizon - time >= 0 ? 1 : sequence;
     }
@@ -87,16 +91,21 @@ final class MessageLog {
     long historyBefore(long sequence) {
         long start = Math.max(sequence, first);
         long room = Topic.MAX_HISTORY_BYTES;
-        while (start > first && sequence - start < Topic.MAX_HISTORY && get(start - 1).payload.length <= room) {
-            room -= get(--start).payload.length;
+        while (start > first && sequence - start < Topic.MAX_HISTORY && length(start - 1) <= room) {
+            room -= length(--start);
         }
         return start;
+    }
+
+    private int length(long sequence) {
+        Kept kept = get(sequence);
+        return kept.batch.length(kept.index(sequence));
     }
 
     /** Drops what was published before the time, except for the history. */
     void expire(long time) {
         long history = historyBefore(next);
-        while (first < history && get(first).published - time < 0) {
+        while (first < history && get(first).next() <= history && get(first).published - time < 0) {
             dropOldest();
         }
     }
@@ -108,9 +117,10 @@ final class MessageLog {
     }
 
     void dropOldest() {
-        Kept oldest = requireNonNull(messages.remove(first++));
+        Kept oldest = requireNonNull(batches.remove(first));
+        first = oldest.next();
         horizon = oldest.published;
-        bytes -= weight(oldest.payload);
-        retention.remove(weight(oldest.payload));
+        bytes -= oldest.batch.weight();
+        retention.remove(oldest.batch.weight());
     }
 }

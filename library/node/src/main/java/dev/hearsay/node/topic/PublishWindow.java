@@ -18,7 +18,7 @@ public final class PublishWindow {
 
     /** Takes room for a message. Returns what gives it back, or null if there is none. */
     public synchronized @Nullable Runnable reserve(String topic, byte[] payload) {
-        long weight = MessageLog.weight(payload);
+        long weight = Batch.weight(payload);
         if (bytes >= maxBytes || byTopic.getOrDefault(topic, 0L) >= maxBytes / 2) {
             return null;
         }

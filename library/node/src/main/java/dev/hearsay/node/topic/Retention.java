@@ -29,7 +29,7 @@ final class Retention {
         this.maxBytes = maxBytes;
     }
 
-    /** Counts a message. Returns its position in the bytes that this node has ever logged. */
+    /** Counts a batch. Returns its position in the bytes that this node has ever logged. */
     long add(long weight) {
         counters.add(TopicCount.BYTES_RETAINED, weight);
         appended += weight;
@@ -59,7 +59,7 @@ final class Retention {
     }
 
     private Need needOfOldest(MessageLog log) {
-        if (log.allUnconfirmed()) {
+        if (log.oldestUnconfirmed()) {
             return Need.CONFIRMATION;
         }
         return appended - log.get(log.first()).position() < maxBytes / 2 ? Need.RELAY : Need.REPAIR;

@@ -31,7 +31,9 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
         /** The sender pushes, but nothing before the sequence. After a graft at 0, the detail is the first message that is not history. */
         PUSHING,
         /** The body is the message with the sequence. The detail is its age. */
-        GOSSIP
+        GOSSIP,
+        /** Like a gossip, with a {@link Batch} from the sequence on. Only for a member whose graft has asked for it. */
+        BATCH
     }
 
     byte[] encode() {
@@ -88,7 +90,7 @@ record TopicHead(Type type, StreamId stream, long first, long next, long sequenc
                     case IHAVE, PRUNE -> true;
                     case GRAFT -> sequence == next;
                     case PUSHING -> sequence > 0 && sequence < MAX_SEQUENCE && detail >= 0 && detail <= next;
-                    case GOSSIP -> sequence > 0 && sequence < next && detail >= 0;
+                    case GOSSIP, BATCH -> sequence > 0 && sequence < next && detail >= 0;
                 };
     }
 

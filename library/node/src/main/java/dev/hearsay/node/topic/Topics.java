@@ -47,6 +47,9 @@ public final class Topics implements Links.Receiver {
     /** By topic, the members whose subscriptions have changed. */
     private final Map<String, Set<String>> changedSubscribers = new LinkedHashMap<>();
 
+    /** By topic, the messages that wait for the loop to finish the tasks that it already has. */
+    private final Map<String, Publication> gathered = new LinkedHashMap<>();
+
     private boolean refreshDue;
     private boolean sweeping;
 
@@ -83,21 +86,45 @@ public final class Topics implements Links.Receiver {
         context.counters().addTo(stats);
     }
 
-    /** Publishes a payload, which must not change afterwards. */
+    /** Publishes a payload, which must not change afterwards. Those that already wait for the loop join its batch. */
     public void publish(String name, byte[] payload, Outcome outcome) {
+        if (gathered.isEmpty()) {
+            context.loop().command(this::publishGathered);
+        }
+        Publication publication = gathered.get(name);
+        if (publication == null || !publication.hasRoomFor(payload)) {
+            if (publication != null) {
+                publish(name, publication);
+            }
+            publication = new Publication();
+            gathered.put(name, publication);
+        }
+        publication.add(payload, outcome);
+    }
+
+    private void publishGathered() {
+        gathered.forEach(this::publish);
+        gathered.clear();
+    }
+
+    private void publish(String name, Publication publication) {
         if (!makeRoomFor(name)) {
-            outcome.accept(new OverloadedException(
-                    context.directory().self(),
-                    "cannot publish to '" + name + "': at most " + MAX_TOPICS + " topics may be in use at once"));
+            for (Outcome outcome : publication.outcomes()) {
+                outcome.accept(new OverloadedException(
+                        context.directory().self(),
+                        "cannot publish to '" + name + "': at most " + MAX_TOPICS + " topics may be in use at once"));
+            }
             return;
         }
-        context.counters().add(TopicCount.PUBLISHED, 1);
-        use(name).publish(payload, outcome);
+        context.counters().add(TopicCount.PUBLISHED, publication.outcomes().size());
+        use(name).publish(publication);
         evict();
     }
 
     /** Adds a listener that subscribed at the given time of the loop's clock. The caller bounds their number. */
     public void subscribe(String name, Inbox inbox, int history, long time) {
+        // Earlier messages are history to this listener.
+        publishGathered();
         makeRoomFor(name);
         use(name).subscribe(inbox, history, time);
     }
@@ -161,6 +188,7 @@ public final class Topics implements Links.Receiver {
     public void stop() {
         trees().forEach(BroadcastTree::close);
         topics.clear();
+        gathered.clear();
     }
 
     @Override

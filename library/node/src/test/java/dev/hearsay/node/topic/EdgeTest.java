@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.lang.reflect.Proxy;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.Test;
 /** The frames that a parent owes its child. */
 class EdgeTest {
     private static final StreamId STREAM = new StreamId("prices", "publisher", 1);
-    private static final byte[] LONG_MESSAGE = new byte[20_000];
+    private static final Batch LONG_MESSAGE = Batch.of(new byte[20_000]);
+    private static final Batch THREE = Batch.of(List.of(new byte[1], new byte[2], new byte[3]));
 
     private final TopicContext context = frozenContext();
     private final MessageLog log = new MessageLog(context.retention());
@@ -37,12 +39,27 @@ class EdgeTest {
         return frames;
     }
 
+    private void graft(long from, byte[] body) {
+        edge.onGraft(new TopicHead(TopicHead.Type.GRAFT, STREAM, 1, from, from, 0, 0), body);
+    }
+
+    @Test
+    void onlyAChildThatAsksForBatchesGetsThem() {
+        log.restartAt(1, 0);
+        log.append(THREE, 0);
+        log.append(THREE, 0);
+        graft(2, new byte[] {1});
+        assertEquals(List.of("PUSHING 2", "BATCH 2", "BATCH 4"), frames());
+        graft(3, Frame.EMPTY);
+        assertEquals(List.of("PUSHING 3", "GOSSIP 3", "GOSSIP 4", "GOSSIP 5", "GOSSIP 6"), frames());
+    }
+
     /** A child that has pruned and grafted again may lack what was pushed, and takes a later start for a gap. */
     @Test
     void pushingSkipsOnlyWhatTheLogHasLost() {
         log.restartAt(1, 0);
         log.append(LONG_MESSAGE, 0);
-        edge.onGraft(new TopicHead(TopicHead.Type.GRAFT, STREAM, 1, 1, 1, 0, 0));
+        graft(1, Frame.EMPTY);
         assertEquals(List.of("PUSHING 1", "GOSSIP 1"), frames());
         log.append(LONG_MESSAGE, 0);
         assertEquals(List.of("PUSHING 1", "GOSSIP 2"), frames());

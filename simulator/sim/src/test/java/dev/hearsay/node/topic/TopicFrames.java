@@ -1,6 +1,9 @@
 package dev.hearsay.node.topic;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.util.stream.IntStream;
 
 /** Puts the frames of topics into words, for transcripts. */
 public final class TopicFrames {
@@ -19,6 +22,13 @@ public final class TopicFrames {
                     case PRUNE -> "";
                     case PUSHING -> " from #" + head.sequence();
                     case GOSSIP -> "#" + head.sequence() + " \"" + new String(body, UTF_8) + "\"";
+                    case BATCH -> "#" + head.sequence() + texts(Batch.decode(body));
                 };
+    }
+
+    private static String texts(Batch batch) {
+        return IntStream.range(0, batch.count())
+                .mapToObj(i -> " \"" + new String(batch.payload(i), UTF_8) + "\"")
+                .collect(joining());
     }
 }

@@ -98,6 +98,11 @@ class TopicsTest {
         IntStream.range(0, count).forEach(i -> pool.await(publish(0, bytes), LONG));
     }
 
+    /** Publishes small messages at one moment, so that they share batches. */
+    private void publishBurst(int count) {
+        IntStream.range(0, count).forEach(i -> publish(0, 4 + i % 50));
+    }
+
     private void awaitLast(Duration within) {
         pool.await(() -> heard.values().stream().allMatch(each -> each.values.contains(published)), within);
     }
@@ -135,6 +140,65 @@ class TopicsTest {
         assertEquals(20, total("grafts"));
         assertEquals(0, total("duplicates"));
         assertEquals(20, pool.await(topic(0).subscribers(), SECOND).size());
+    }
+
+    @Test
+    void aBurstTravelsInBatchesAndEachOfItsFuturesCompletes() {
+        start(SimulatedClusters.of(21));
+        long before = bytesSent();
+        CompletableFuture<?>[] futures =
+                IntStream.range(0, 1000).mapToObj(i -> publish(0, 4)).toArray(CompletableFuture<?>[]::new);
+        pool.await(CompletableFuture.allOf(futures), SECOND);
+        awaitLast(SECOND);
+        heard.values().forEach(each -> assertEquals(range(1, 1000), each.values));
+        assertEquals(20_000, total("received"));
+        assertTrue(bytesSent() - before < 20_000 * 15, bytesSent() - before + " bytes");
+    }
+
+    @Test
+    void aSubscriptionInsideABurstStartsThereAndHistoryStartsInsideABatch() {
+        start(SimulatedClusters.of(3));
+        at(2).subscription.close();
+        publishBurst(150);
+        Heard own = subscribe(0, 2);
+        publishBurst(10);
+        pool.run(SECOND);
+        assertEquals(range(149, 160), own.values);
+        pool.run(Duration.ofMinutes(6));
+        Heard late = subscribe(2, 100);
+        pool.run(SECOND);
+        assertEquals(range(61, 160), late.values);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void burstsSurviveChangesOfParents(long seed) {
+        start(SimulatedClusters.of(10).seed(seed).loss(0.05));
+        Random random = new Random(seed);
+        for (int round = 0; round < 6; round++) {
+            int victim = 1 + random.nextInt(9);
+            publishBurst(random.nextInt(400));
+            pool.run(Duration.ofMillis(random.nextInt(3))).pause(victim);
+            publishBurst(1 + random.nextInt(400));
+            pool.run(Duration.ofMillis(random.nextInt(300))).resume(victim);
+        }
+        awaitLast(LONG);
+        heard.values().forEach(each -> assertEquals(range(1, published), each.values));
+    }
+
+    @Test
+    void batchesThatLeaveTheLogsBecomeAGap() {
+        start(SimulatedClusters.of(3).messages(TWO_MIB_RETAINED));
+        pool.isolate(2).run(Duration.ofSeconds(30));
+        for (int i = 0; i < 8; i++) {
+            publishBurst(2000);
+            pool.run(SECOND);
+        }
+        pool.heal();
+        awaitLast(LONG);
+        assertEquals(range(1, published), at(1).values);
+        assertEquals(range((int) at(2).gaps.get(0).last() + 1, published), at(2).values);
+        assertTrue(figure(0, "bytes_retained") <= 2 << 20);
     }
 
     @Test
