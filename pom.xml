@@ -775,12 +775,13 @@
         </plugins>
       </build>
     </profile>
-    <!-- For bench/run peers and spring: members of other systems, whose libraries no other build has to fetch. -->
+    <!-- For bench/run peers, spring and requests: members of other systems, whose libraries no other build has to fetch. -->
     <profile>
       <id>peers</id>
       <modules>
         <module>bench/peers</module>
         <module>bench/eureka</module>
+        <module>bench/grpc</module>
       </modules>
     </profile>
     <!-- Signs what is built, where a key is named: -Dgpg.keyname=... -->

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Measures all contenders in turn, round after round, so that they share the machine's noise. Prints the median round. */
 public final class RequestBench {
@@ -43,19 +44,24 @@ public final class RequestBench {
         this.ports = responder.inputReader(UTF_8);
     }
 
-    /** Takes the number of rounds, by default 31. */
+    /** Takes the number of rounds, by default 31, and a regular expression that picks rows by "figure: contender". */
     public static void main(String[] args) throws Exception {
         int rounds = Bounds.range("ROUNDS", args.length > 0 ? Integer.parseInt(args[0]) : 31, 1, 1000);
+        Pattern wanted = Pattern.compile(args.length > 1 ? args[1] : "");
+        Path key = Tls.makeKey();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Responder.class.getName()));
+        command.addAll(
+                List.of("-cp", System.getProperty("java.class.path"), Responder.class.getName(), key.toString()));
         Process responder = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try {
             RequestBench bench = new RequestBench(responder);
-            bench.connect();
+            bench.connect(new Tls(key));
+            bench.rows.removeIf(
+                    row -> !wanted.matcher(row.figure() + ": " + row.who()).find());
             bench.run(rounds);
             bench.print();
         } finally {
@@ -72,14 +78,12 @@ public final class RequestBench {
         return Integer.parseInt(line.substring(Responder.PORT.length()));
     }
 
-    private void connect() throws IOException {
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), nextPort());
-        socket.setTcpNoDelay(true);
-        addLarge("bare socket", () -> {
-            socket.getOutputStream().write(large);
-            return socket.getInputStream().read();
-        });
+    private void connect(Tls tls) throws IOException, ReflectiveOperationException {
+        addSocket("bare socket", new Socket(InetAddress.getLoopbackAddress(), nextPort()));
+        addSocket("TLS", tls.connect(nextPort()));
         addSmall("bare Netty", new NettyEcho(nextPort()));
+        addSmall("gRPC", Rpc.grpc().connect(Responder.at(nextPort()), false));
+        addSmall("gRPC direct", Rpc.grpc().connect(Responder.at(nextPort()), true));
         byte[] small = new byte[Echo.BYTES];
         for (Setup setup : Setup.values()) {
             Cluster node = setup.start("caller");
@@ -97,8 +101,16 @@ public final class RequestBench {
         rows.sort(Comparator.comparing(Row::figure));
     }
 
+    private void addSocket(String who, Socket socket) throws IOException {
+        socket.setTcpNoDelay(true);
+        addLarge(who, () -> {
+            socket.getOutputStream().write(large);
+            return socket.getInputStream().read();
+        });
+    }
+
     private void addSmall(String who, Echo echo) {
-        add("round trip, us", who, () -> time(() -> echo.call().get()));
+        add("round trip, us", who, () -> time(echo::callAndWait));
         add("requests a second", who, () -> rate(echo));
     }
 
@@ -157,7 +169,7 @@ public final class RequestBench {
     private static Sample slowest(Echo echo, CompletableFuture<?> transfer) throws Exception {
         double slowest = 0;
         do {
-            slowest = Math.max(slowest, micros(() -> echo.call().get()));
+            slowest = Math.max(slowest, micros(echo::callAndWait));
         } while (!transfer.isDone());
         transfer.get();
         return new Sample(slowest, 1);

@@ -1,5 +1,5 @@
 /**
- * Requests between two processes, beside a bare Netty echo and a bare socket.
+ * Requests between two processes, beside a bare Netty echo, gRPC, a bare socket and TLS.
  */
 @NullMarked
 package dev.hearsay.bench.requests;
