@@ -38,7 +38,7 @@ public final class LinkCodec {
     private long recordsOut;
     private long recordsIn;
 
-    /** The start of a greeting or record that is incomplete. */
+    /** Gathers a greeting or record. */
     private ByteBuffer rest = ByteBuffer.allocate(GREETING_BYTES);
 
     /** Creates the codec of the side that opened the connection, or of the other. */
@@ -91,7 +91,8 @@ public final class LinkCodec {
      */
     public void feed(ByteBuffer bytes, Consumer<ByteBuffer> chunks) throws WireException {
         while (bytes.hasRemaining()) {
-            if (rest.position() == 0) {
+            // With a key every record goes through the array, where decrypting is faster.
+            if (rest.position() == 0 && config.get().keyring() == null) {
                 int whole = needed(bytes, bytes.position(), bytes.remaining());
                 if (whole <= bytes.remaining()) {
                     read(take(bytes, whole), chunks);
@@ -132,12 +133,15 @@ public final class LinkCodec {
             return;
         }
         ByteBuffer content = open(unit);
+        int end = content.limit();
         while (content.hasRemaining()) {
             int length = content.remaining() < Integer.BYTES ? -1 : content.getInt();
             if (length < 0 || length > content.remaining()) {
                 throw new WireException(DropReason.TRUNCATED, "a link's record ends inside a chunk");
             }
-            chunks.accept(take(content, length));
+            int next = content.position() + length;
+            chunks.accept(content.limit(next));
+            content.limit(end).position(next);
         }
     }
 

@@ -79,6 +79,22 @@ class LinkCodecTest {
     }
 
     @Test
+    void chunksOfOneRecordInDirectMemoryArriveHoweverLittleOfEachIsRead() throws WireException {
+        for (WireConfig config : List.of(KEYED, WireConfig.PLAIN)) {
+            sending = config;
+            receiving = config;
+            List<Integer> sizes = List.of(3, 0, 60 << 10, 1);
+            ByteBuffer record = ByteBuffer.allocateDirect(LinkCodec.MAX_CONTENT_BYTES);
+            record.position(LinkCodec.HEADER_BYTES);
+            sizes.forEach(size -> record.putInt(size).put(new byte[size]));
+            record.limit(record.position() + LinkCodec.TRAILER_BYTES).rewind();
+            List<Integer> got = new ArrayList<>();
+            acceptor.feed(record.slice(0, opener.seal(record)), chunk -> got.add(chunk.remaining()));
+            assertEquals(sizes, got);
+        }
+    }
+
+    @Test
     void aRecordFitsOnlyItsOwnLinkDirectionAndPlace() throws WireException {
         byte[] first = seal(SECRET);
         assertFalse(new String(first, UTF_8).contains("secret"));
