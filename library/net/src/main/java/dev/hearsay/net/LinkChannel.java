@@ -7,7 +7,6 @@ import dev.hearsay.wire.WireException;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -45,6 +44,10 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     private @Nullable Listener listener;
     private @Nullable ByteBuf record;
+
+    /** The size of the last record. The next one starts that large, and so need not grow step by step. */
+    private int lastRecordBytes;
+
     private int roundBytes;
     private boolean flushDue;
     private boolean resumeDue;
@@ -91,16 +94,14 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     /** Must precede the channel's first read, which fixes how buffers are sized. */
     static void sizeReads(Channel channel) {
-        channel.config()
-                .setRecvByteBufAllocator(
-                        new AdaptiveRecvByteBufAllocator(512, 2048, ROUND_BYTES).maxMessagesPerRead(4));
+        channel.config().setRecvByteBufAllocator(new ReadBuffers(ROUND_BYTES).maxMessagesPerRead(4));
     }
 
     private void greet() {
         // With a small heap, Netty's default allocator gets new memory for each large record.
         channel.config().setAllocator(PooledByteBufAllocator.DEFAULT);
         // Until the JIT has compiled AES, decrypting more at once would delay probes.
-        channel.config().<AdaptiveRecvByteBufAllocator>getRecvByteBufAllocator().maxMessagesPerRead(1);
+        channel.config().<ReadBuffers>getRecvByteBufAllocator().maxMessagesPerRead(1);
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(ROUND_BYTES / 2, ROUND_BYTES));
         channel.writeAndFlush(Unpooled.wrappedBuffer(codec.greeting()));
     }
@@ -123,7 +124,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         }
         if (record == null) {
             record = channel.alloc()
-                    .ioBuffer(LinkCodec.HEADER_BYTES + bytes + LinkCodec.TRAILER_BYTES)
+                    .ioBuffer(Math.max(LinkCodec.HEADER_BYTES + bytes, lastRecordBytes) + LinkCodec.TRAILER_BYTES)
                     .writerIndex(LinkCodec.HEADER_BYTES);
         }
         record.ensureWritable(bytes + LinkCodec.TRAILER_BYTES)
@@ -141,6 +142,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         ByteBuf full = record;
         if (full != null) {
             record = null;
+            lastRecordBytes = full.writerIndex();
             full.writerIndex(codec.seal(full.nioBuffer(0, full.writerIndex() + LinkCodec.TRAILER_BYTES)));
             channel.write(full);
         }
