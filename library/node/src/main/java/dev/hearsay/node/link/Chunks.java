@@ -36,6 +36,9 @@ public final class Chunks {
 
     /** Reads the rest as text. */
     public static String text(ByteBuffer chunk) {
+        if (!chunk.hasRemaining()) {
+            return "";
+        }
         byte[] bytes = new byte[chunk.remaining()];
         chunk.get(bytes);
         return new String(bytes, UTF_8);

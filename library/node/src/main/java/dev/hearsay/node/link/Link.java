@@ -257,18 +257,24 @@ public final class Link {
 
     private void pump() {
         Connection open = requireNonNull(connection);
-        int empty = 0;
-        while (empty < queues.length && phase == Phase.OPEN && open.writable()) {
-            turn = (turn + 1) % queues.length;
-            if (queues[turn].bytes() == 0) {
-                empty++;
-            } else {
-                empty = 0;
-                chunksOut++;
-                lastUse = links.nextUse();
-                liveness.onWritten(queues[turn].writeChunk(open));
-            }
+        while (phase == Phase.OPEN && nextTurn(open)) {
+            chunksOut++;
+            lastUse = links.nextUse();
+            liveness.onWritten(queues[turn].writeChunk(open));
         }
+    }
+
+    /** Passes the turn to the next kind that has a frame. Returns false if there is none, or no room for it. */
+    private boolean nextTurn(Connection open) {
+        int next = turn;
+        do {
+            next = next + 1 == queues.length ? 0 : next + 1;
+        } while (next != turn && queues[next].bytes() == 0);
+        if (queues[next].bytes() == 0 || !open.writable()) {
+            return false;
+        }
+        turn = next;
+        return true;
     }
 
     private void resume() {

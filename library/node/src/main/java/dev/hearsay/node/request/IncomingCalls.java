@@ -130,10 +130,12 @@ final class IncomingCalls {
         private final Key key;
         private final Handler<Q, R> handler;
         private final byte[] body;
-        private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
         /** Null for a request. */
         private final @Nullable Sequence sequence;
+
+        /** Set when a message starts. */
+        private @Nullable CompletableFuture<Void> finished;
 
         private @Nullable Q payload;
         private boolean released;
@@ -163,11 +165,13 @@ final class IncomingCalls {
 
         @Override
         public CompletableFuture<?> start() {
+            CompletableFuture<Void> end = new CompletableFuture<>();
+            finished = end;
             // The sender stops counting a message here, and must not be refused for using its whole window.
             release();
             links.loop.execute(() -> reply(Frame.EMPTY));
             run();
-            return finished;
+            return end;
         }
 
         @Override
@@ -222,7 +226,9 @@ final class IncomingCalls {
         private void finish(Runnable answer) {
             release();
             links.loop.execute(answer);
-            finished.complete(null);
+            if (finished != null) {
+                finished.complete(null);
+            }
         }
 
         private void release() {

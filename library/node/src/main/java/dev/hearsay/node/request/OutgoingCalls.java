@@ -15,12 +15,12 @@ import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The requests and messages that this node has sent, until they are answered. On the loop, except {@link #start}. */
@@ -30,9 +30,13 @@ final class OutgoingCalls {
     private final Promises promises;
     private final Links.Receiver receiver;
     private final InFlight inFlight;
-    private final Map<Long, Call<?>> calls = new LinkedHashMap<>();
 
-    /** One timer serves all calls, because nearly all end before their deadline. */
+    /** The calls since the timer last ran. Nearly all end before it runs again, and so are never sorted by deadline. */
+    private final Map<Long, Call<?>> recent = new LinkedHashMap<>();
+
+    private final Map<Long, Call<?>> older = new LinkedHashMap<>();
+
+    /** The older calls. One timer serves them and the recent ones. */
     private final TreeSet<Call<?>> deadlines =
             new TreeSet<>((a, b) -> Long.signum(a.deadline == b.deadline ? a.id - b.id : a.deadline - b.deadline));
 
@@ -51,9 +55,9 @@ final class OutgoingCalls {
     /** Sends a request, or a message if there is no codec for a reply. Any thread. */
     <R> CompletableFuture<R> start(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> reply) {
         Call<R> call = new Call<>(member, type, body, reply);
-        links.counters.add(LinkCount.REQUESTS_OUT, 1);
         String bound = inFlight.acquire(member, body.length);
         if (bound != null) {
+            links.counters.add(LinkCount.REQUESTS_OUT, 1);
             call.fail(new OverloadedException(member, call + " was not sent: " + bound));
         } else {
             call.counted.set(true);
@@ -63,7 +67,10 @@ final class OutgoingCalls {
     }
 
     void onAnswer(Link link, CallHead head, byte[] body) {
-        Call<?> call = calls.get(head.id());
+        Call<?> call = recent.get(head.id());
+        if (call == null) {
+            call = older.get(head.id());
+        }
         if (call == null || call.link != link) {
             return;
         }
@@ -84,8 +91,7 @@ final class OutgoingCalls {
     }
 
     void onDown(Link link, String reason) {
-        for (Call<?> call :
-                calls.values().stream().filter(each -> each.link == link).toList()) {
+        for (Call<?> call : calls().filter(each -> each.link == link).toList()) {
             call.end();
             call.fail(Links.unreachable(call.member, reason, call.frame.begun()));
         }
@@ -95,7 +101,11 @@ final class OutgoingCalls {
         if (cancelTimer != null) {
             cancelTimer.run();
         }
-        List.copyOf(calls.values()).forEach(Call::end);
+        calls().toList().forEach(Call::end);
+    }
+
+    private Stream<Call<?>> calls() {
+        return Stream.concat(older.values().stream(), recent.values().stream());
     }
 
     private void wakeAt(long deadline) {
@@ -111,6 +121,9 @@ final class OutgoingCalls {
 
     private void expire() {
         cancelTimer = null;
+        older.putAll(recent);
+        deadlines.addAll(recent.values());
+        recent.clear();
         long now = loop.nanoTime();
         while (!deadlines.isEmpty() && deadlines.first().deadline - now <= 0) {
             Call<?> call = deadlines.first();
@@ -152,6 +165,8 @@ final class OutgoingCalls {
         }
 
         void send() {
+            // Here, because the caller's thread would take the counters out of the loop's cache with each call.
+            links.counters.add(LinkCount.REQUESTS_OUT, 1);
             if (result.isDone() || loop.stopped()) {
                 end();
                 return;
@@ -164,8 +179,7 @@ final class OutgoingCalls {
                 }
                 link = open;
                 open.hold();
-                calls.put(id, this);
-                deadlines.add(this);
+                recent.put(id, this);
                 wakeAt(deadline);
             } catch (RequestException e) {
                 end();
@@ -196,8 +210,10 @@ final class OutgoingCalls {
             if (link != null) {
                 link.release();
                 link = null;
-                calls.remove(id);
-                deadlines.remove(this);
+                if (recent.remove(id) == null) {
+                    older.remove(id);
+                    deadlines.remove(this);
+                }
             }
         }
 

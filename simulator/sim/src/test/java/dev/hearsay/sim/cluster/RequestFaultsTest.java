@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -88,6 +89,28 @@ class RequestFaultsTest {
         fails(pool, echo(pool.isolate(1), 1, 1), LONG, "it has failed");
         pool.heal().awaitAgreement(LONG);
         pool.await(echo(pool, 1, 1), SOON);
+    }
+
+    @Test
+    void callsThatOutliveATimeoutKeepTheirOwnDeadlinesRepliesAndLink() {
+        SimulatedClusters pool = echoing(SimulatedClusters.of(2));
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        pool.cluster(1).onRequestAsync(RequestType.of("slow"), request -> reply);
+        pool.cluster(1).onRequestAsync(RequestType.of("never"), request -> new CompletableFuture<>());
+        BiFunction<String, Integer, CompletableFuture<byte[]>> ask = (name, seconds) -> pool.cluster(0)
+                .request("n1", RequestType.of(name).withTimeout(Duration.ofSeconds(seconds)), new byte[0]);
+        CompletableFuture<byte[]> last = ask.apply("never", 60);
+        CompletableFuture<byte[]> third = ask.apply("never", 4);
+        CompletableFuture<byte[]> answered = ask.apply("slow", 3);
+        fails(pool, ask.apply("never", 1), Duration.ofSeconds(1).plus(SOON), "within 1000 ms");
+        fails(pool, ask.apply("never", 1), Duration.ofSeconds(1).plus(SOON), "within 1000 ms");
+        reply.complete(new byte[3]);
+        assertEquals(3, pool.await(answered, SOON).length);
+        assertFalse(third.isDone());
+        fails(pool, third, Duration.ofSeconds(2).plus(SOON), "within 4000 ms");
+        fails(pool.crash(1), last, SOON, "closed");
+        assertEquals(5, stat(pool, 0, "requests_out"));
+        assertEquals(4, stat(pool, 0, "requests_out_failed"));
     }
 
     @Test
