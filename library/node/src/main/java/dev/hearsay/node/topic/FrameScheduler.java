@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.api.message.RequestException;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
+import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.HashMap;
@@ -24,6 +25,9 @@ final class FrameScheduler {
     /** The pause before a failed link is opened again. A guess. */
     private static final long RETRY_NANOS = 500_000_000;
 
+    /** Links are opened ahead of need only up to this fraction of {@code maxLinks}. A guess. */
+    private static final int PREPARED_LINKS_DIVISOR = 16;
+
     private final NodeLoop loop;
     private final Links links;
     private final Consumer<String> onLoss;
@@ -44,6 +48,17 @@ final class FrameScheduler {
             waiting.computeIfAbsent(edge.member(), member -> new LinkedHashSet<>())
                     .add(edge);
             resume(edge.member());
+        }
+    }
+
+    /** Opens a link, so that the first frame does not wait for a handshake. If none comes, it closes like any idle link. */
+    void prepare(String member) {
+        if (links.counters.get(LinkCount.LINKS) < links.config.maxLinks() / PREPARED_LINKS_DIVISOR) {
+            try {
+                links.to(member);
+            } catch (RequestException unreachable) {
+                // The first frame tries again.
+            }
         }
     }
 

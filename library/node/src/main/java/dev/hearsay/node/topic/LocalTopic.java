@@ -118,6 +118,7 @@ final class LocalTopic {
         if (followers.isEmpty()) {
             subscribedAt = time;
             context.directory().declare(name, true);
+            neighbors().forEach(context.scheduler()::prepare);
         }
         Follower follower = new Follower(inbox, history, new HashMap<>());
         followers.add(follower);
@@ -194,6 +195,7 @@ final class LocalTopic {
     /** Reads the status and subscription of these members again. */
     void refresh(Collection<String> members) {
         Directory directory = context.directory();
+        List<String> formerNeighbors = neighbors();
         for (String member : members) {
             if (member.equals(directory.self())) {
                 continue;
@@ -217,6 +219,11 @@ final class LocalTopic {
                 } else if (changed && neighbors().contains(member)) {
                     tree.remind(member);
                 }
+            }
+        }
+        for (String member : neighbors()) {
+            if (!followers.isEmpty() && !formerNeighbors.contains(member)) {
+                context.scheduler().prepare(member);
             }
         }
         trees().forEach(BroadcastTree::announceNews);

@@ -143,6 +143,27 @@ class TopicsTest {
     }
 
     @Test
+    void subscribersOpenLinksAheadOfTheFirstMessageAndCloseThemIfNoneComes() {
+        start(SimulatedClusters.of(5));
+        assertEquals(0, links(0));
+        heard.keySet().forEach(node -> assertTrue(links(node) >= 3, "node " + node));
+        pool.run(LONG);
+        heard.keySet().forEach(node -> assertEquals(0, links(node)));
+        publish(0, 4);
+        awaitLast(SECOND);
+    }
+
+    @Test
+    void aNodeWithFewLinksToSpareOpensNoneAhead() {
+        start(SimulatedClusters.of(5).messages(MessageConfig.DEFAULTS.withMaxLinks(15)));
+        heard.keySet().forEach(node -> assertEquals(0, links(node)));
+    }
+
+    private int links(int node) {
+        return Integer.parseInt(pool.cluster(node).stats().getOrDefault("hearsay.links", "0"));
+    }
+
+    @Test
     void aBurstTravelsInBatchesAndEachOfItsFuturesCompletes() {
         start(SimulatedClusters.of(21));
         long before = bytesSent();
