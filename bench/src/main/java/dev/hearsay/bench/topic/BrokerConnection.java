@@ -1,5 +1,7 @@
 package dev.hearsay.bench.topic;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -8,8 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /** A blocking socket for a protocol of lines and counted payloads. Reading allocates only payloads, so that the client is not the bottleneck. */
 final class BrokerConnection implements Closeable {

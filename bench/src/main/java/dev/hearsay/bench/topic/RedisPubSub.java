@@ -12,7 +12,14 @@ final class RedisPubSub implements PubSub {
 
     RedisPubSub() throws IOException {
         server = BrokerConnection.startBroker(
-                "Ready to accept", "redis-server", "--bind", "127.0.0.1", "--port", Integer.toString(PORT), "--save", "");
+                "Ready to accept",
+                "redis-server",
+                "--bind",
+                "127.0.0.1",
+                "--port",
+                Integer.toString(PORT),
+                "--save",
+                "");
         publisher = new BrokerConnection(PORT);
     }
 

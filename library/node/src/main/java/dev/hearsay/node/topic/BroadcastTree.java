@@ -182,14 +182,13 @@ final class BroadcastTree {
     }
 
     private void onGossip(Edge edge, TopicHead head, Batch batch) {
-        // A former parent may have sent the start of the batch.
-        long known = log.next() - head.sequence();
+        Batch news = log.continuation(head.sequence(), batch);
         if (!flowing && awaitsEarlierSession()) {
             parent.forget(edge);
-        } else if (known >= 0 && known < batch.count()) {
-            context.counters().add(TopicCount.DUPLICATES, known);
-            context.counters().add(TopicCount.RECEIVED, batch.count() - known);
-            append(batch.from((int) known), context.now() - head.detail());
+        } else if (news != null) {
+            context.counters().add(TopicCount.DUPLICATES, batch.count() - news.count());
+            context.counters().add(TopicCount.RECEIVED, news.count());
+            append(news, context.now() - head.detail());
             confirm(edge);
         } else {
             context.counters().add(TopicCount.DUPLICATES, batch.count());

@@ -146,7 +146,9 @@ final class Edge {
         if (cursor == 0) {
             return frame(TopicHead.Type.IHAVE, 0, context.now(), NO_BODY);
         }
-        if (due || cursor < log.first() || (unannounced && log.get(cursor).batch().body().length > LONG_MESSAGE_BYTES)) {
+        if (due
+                || cursor < log.first()
+                || (unannounced && log.get(cursor).batch().body().length > LONG_MESSAGE_BYTES)) {
             cursor = Math.max(cursor, log.first());
             // Not the cursor: a child that has pruned and grafted meanwhile would take it for a gap.
             return frame(TopicHead.Type.PUSHING, Math.max(graftedFrom, log.first()), liveFrom, NO_BODY);
@@ -154,7 +156,8 @@ final class Edge {
         MessageLog.Kept kept = log.get(cursor);
         long sequence = cursor;
         int index = kept.index(sequence);
-        Batch batch = takesBatches ? kept.batch().from(index) : Batch.of(kept.batch().payload(index));
+        Batch batch =
+                takesBatches ? kept.batch().from(index) : Batch.of(kept.batch().payload(index));
         cursor += batch.count();
         return frame(
                 batch.count() == 1 ? TopicHead.Type.GOSSIP : TopicHead.Type.BATCH,

@@ -19,7 +19,11 @@ public final class Inbox {
     private static final byte[] NO_PAYLOAD = {};
 
     /** The last messages of a batch, or a gap if there is none. */
-    private record Item(StreamId stream, long first, long last, @Nullable Batch batch) {
+    private record Item(
+            StreamId stream,
+            long first,
+            long last,
+            @Nullable Batch batch) {
         long weight() {
             return batch == null ? Batch.weight(NO_PAYLOAD) : batch.weight();
         }

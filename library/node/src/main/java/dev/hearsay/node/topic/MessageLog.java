@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.topic.Topic;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The newest messages of one stream, without holes. Times are nanoseconds of this node's clock. */
 final class MessageLog {
@@ -60,6 +61,12 @@ final class MessageLog {
         first = sequence;
         next = sequence;
         horizon = time;
+    }
+
+    /** Returns the part of a batch that continues the log, or null. A former parent may have sent its start. */
+    @Nullable Batch continuation(long sequence, Batch batch) {
+        long known = next - sequence;
+        return known >= 0 && known < batch.count() ? batch.from((int) known) : null;
     }
 
     void append(Batch batch, long published) {

@@ -18,7 +18,8 @@ class BatchTest {
     void theBodyHasPayloadsThenLengthsThenTheCount() {
         assertArrayEquals(
                 new byte[] {7, 8, 9, 0, 2, 0, 0, 0, 1, 0, 3},
-                Batch.of(List.of(new byte[] {7, 8}, new byte[0], new byte[] {9})).body());
+                Batch.of(List.of(new byte[] {7, 8}, new byte[0], new byte[] {9}))
+                        .body());
     }
 
     @Test
@@ -47,7 +48,8 @@ class BatchTest {
 
     @Test
     void aBodyBeyondTheMostWeightIsRefused() {
-        assertNotNull(Batch.decode(Batch.of(Collections.nCopies(512, new byte[0])).body()));
+        assertNotNull(
+                Batch.decode(Batch.of(Collections.nCopies(512, new byte[0])).body()));
         assertNull(Batch.decode(Batch.of(Collections.nCopies(513, new byte[0])).body()));
     }
 }
