@@ -5,15 +5,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.wire.EncodedKey;
 import dev.hearsay.gossipsub.wire.PublicKey;
+import dev.hearsay.node.file.FileErrors;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
@@ -72,7 +72,7 @@ public final class Identity {
         try (InputStream in = Files.newInputStream(file)) {
             content = in.readNBytes(MAX_FILE_BYTES);
         } catch (IOException e) {
-            throw new IOException("cannot read the key file " + file + ": " + reason(e), e);
+            throw new IOException("cannot read the key file " + file + ": " + FileErrors.reason(e, "no such file"), e);
         }
         EncodedKey key;
         try {
@@ -111,7 +111,8 @@ public final class Identity {
             try {
                 generate().create(file);
             } catch (IOException e) {
-                throw new IOException("cannot create the key file " + file + ": " + reason(e), e);
+                String reason = FileErrors.reason(e, "its folder does not exist");
+                throw new IOException("cannot create the key file " + file + ": " + reason, e);
             }
         }
         return load(file);
@@ -140,7 +141,7 @@ public final class Identity {
 
     private void create(Path file) throws IOException {
         Path folder = file.toAbsolutePath().resolveSibling("");
-        if (!Files.isDirectory(folder)) {
+        if (Files.notExists(folder, LinkOption.NOFOLLOW_LINKS)) {
             Files.createDirectories(folder);
         }
         byte[] pair =
@@ -186,15 +187,5 @@ public final class Identity {
     private static IOException damaged(Path file, String cause) {
         return new IOException("the key file " + file + " is damaged: " + cause
                 + ". Restore it from a backup, or delete it to get a new peer id");
-    }
-
-    private static String reason(IOException e) {
-        if (e instanceof NoSuchFileException) {
-            return "no such file";
-        }
-        if (e instanceof FileAlreadyExistsException) {
-            return e.getMessage() + " is not a folder";
-        }
-        return e instanceof AccessDeniedException ? "permission denied" : String.valueOf(e.getMessage());
     }
 }

@@ -1,5 +1,8 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.lean.JsonValues.object;
+import static java.util.Objects.requireNonNullElse;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.gossipsub.Explanation;
 import dev.hearsay.gossipsub.MessageId;
@@ -10,11 +13,9 @@ import dev.hearsay.gossipsub.PeerMessage;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Prints the results of {@code hearsay peer}, as text or JSON. What strangers have written is escaped. */
 final class PeerPrinter {
@@ -45,7 +46,7 @@ final class PeerPrinter {
 
     void addresses(Peer peer) {
         if (json) {
-            out.println(GoJson.line(fields("id", peer.id(), "addresses", peer.addresses())));
+            out.println(GoJson.line(object("id", peer.id(), "addresses", peer.addresses())));
         } else {
             peer.addresses().forEach(out::println);
         }
@@ -54,7 +55,7 @@ final class PeerPrinter {
     /** Returns whether the output still works. */
     boolean message(PeerMessage message) {
         if (json) {
-            Map<String, Object> fields = fields("topic", message.topic(), "id", message.id());
+            Map<String, Object> fields = object("topic", message.topic(), "id", message.id());
             message.author().ifPresent(author -> fields.put("author", author));
             // As text, because JavaScript would round it.
             message.sequence().ifPresent(sequence -> fields.put("sequence", Long.toUnsignedString(sequence)));
@@ -69,19 +70,20 @@ final class PeerPrinter {
 
     void published(String topic, MessageId id) {
         out.println(
-                json ? GoJson.show(fields("topic", topic, "id", id)) : "Published to '" + ValueText.cell(topic) + "'");
+                json ? GoJson.show(object("topic", topic, "id", id)) : "Published to '" + ValueText.cell(topic) + "'");
     }
 
     /** A round trip of zero means that the peer answers no ping. */
     void inspected(PeerInfo peer, Duration roundTrip) {
         double millis = Math.round(roundTrip.toNanos() / 1000.0) / 1000.0;
         if (json) {
-            Map<String, Object> fields = fields("id", peer.id(), "agent", peer.agent());
-            fields.put("round_trip_ms", roundTrip.isZero() ? GoJson.NULL : millis);
-            fields.put("addresses", peer.listenAddresses());
-            fields.put("protocols", peer.protocols());
-            fields.put("topics", peer.topics());
-            out.println(GoJson.show(fields));
+            out.println(GoJson.show(object(
+                    "id", peer.id(),
+                    "agent", peer.agent(),
+                    "round_trip_ms", roundTrip.isZero() ? GoJson.NULL : millis,
+                    "addresses", peer.listenAddresses(),
+                    "protocols", peer.protocols(),
+                    "topics", peer.topics())));
             return;
         }
         List<List<String>> rows = new ArrayList<>();
@@ -108,14 +110,12 @@ final class PeerPrinter {
 
     void explanation(Explanation explanation) {
         if (json) {
-            Map<String, Object> fields = fields("peer", explanation.peer(), "score", explanation.score());
-            fields.put("standing", word(explanation.standing()));
-            fields.put(
-                    "terms", explanation.terms().stream().map(PeerPrinter::term).toList());
-            fields.put(
-                    "decisions",
-                    explanation.decisions().stream().map(PeerPrinter::decision).toList());
-            err.println(GoJson.line(fields));
+            err.println(GoJson.line(object(
+                    "peer", explanation.peer(),
+                    "score", explanation.score(),
+                    "standing", word(explanation.standing()),
+                    "terms", explanation.terms().stream().map(PeerPrinter::term).toList(),
+                    "decisions", explanation.decisions().stream().map(PeerPrinter::decision).toList())));
             return;
         }
         err.println(ValueText.cell(String.format(
@@ -125,15 +125,19 @@ final class PeerPrinter {
     }
 
     private static Map<String, Object> term(Explanation.Term term) {
-        Map<String, Object> fields = fields("term", term.kind().label(), "topic", term.topic());
-        fields.putAll(fields("points", term.points(), "detail", term.detail()));
-        return fields;
+        return object(
+                "term", term.kind().label(),
+                "topic", requireNonNullElse(term.topic(), GoJson.NULL),
+                "points", term.points(),
+                "detail", term.detail());
     }
 
     private static Map<String, Object> decision(Explanation.Decision decision) {
-        Map<String, Object> fields = fields("action", word(decision.action()), "topic", decision.topic());
-        fields.putAll(fields("ago_ms", decision.ago().toMillis(), "reason", decision.reason()));
-        return fields;
+        return object(
+                "action", word(decision.action()),
+                "topic", requireNonNullElse(decision.topic(), GoJson.NULL),
+                "ago_ms", decision.ago().toMillis(),
+                "reason", decision.reason());
     }
 
     private static String word(Enum<?> constant) {
@@ -143,12 +147,5 @@ final class PeerPrinter {
     private static void rows(List<List<String>> rows, String label, List<?> values) {
         rows.add(List.of(label, values.isEmpty() ? "-" : values.get(0).toString()));
         values.stream().skip(1).forEach(value -> rows.add(List.of("", value.toString())));
-    }
-
-    private static Map<String, Object> fields(String first, Object value, String second, @Nullable Object other) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put(first, value);
-        fields.put(second, other == null ? GoJson.NULL : other);
-        return fields;
     }
 }

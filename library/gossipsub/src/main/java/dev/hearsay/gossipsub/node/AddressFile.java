@@ -3,14 +3,13 @@ package dev.hearsay.gossipsub.node;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerException;
 import dev.hearsay.node.file.AtomicFile;
+import dev.hearsay.node.file.FileErrors;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,12 +109,8 @@ final class AddressFile {
     }
 
     private static String cause(IOException e) {
-        if (e instanceof NoSuchFileException) {
-            return "its folder does not exist";
-        }
-        if (e instanceof AccessDeniedException) {
-            return "access is denied";
-        }
-        return e instanceof CharacterCodingException ? "it is not UTF-8 or UTF-16" : String.valueOf(e.getMessage());
+        return e instanceof CharacterCodingException
+                ? "it is not UTF-8 or UTF-16"
+                : FileErrors.reason(e, "its folder does not exist");
     }
 }
