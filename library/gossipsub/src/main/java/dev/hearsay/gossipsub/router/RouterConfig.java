@@ -17,7 +17,7 @@ public final class RouterConfig {
     final int gossipHeartbeats;
     final int cacheHeartbeats;
     final long heartbeatNanos;
-    final long seenNanos;
+    final long seenNanos = 120 * Context.SECOND;
     final boolean seed;
     final boolean peerExchange;
     final boolean floodPublish;
@@ -38,7 +38,6 @@ public final class RouterConfig {
         heartbeatNanos = builder.heartbeatNanos;
         // However short the heartbeat, a message stays available for two seconds after its last announcement.
         cacheHeartbeats = gossipHeartbeats + (int) Math.max(2, 2 * Context.SECOND / heartbeatNanos);
-        seenNanos = builder.seenNanos;
         peerExchange = seed || builder.peerExchange;
         floodPublish = builder.floodPublish;
         scoring = builder.scoring;
@@ -85,7 +84,6 @@ public final class RouterConfig {
         private double gossipShare = 0.25;
         private int gossipHeartbeats = 3;
         private long heartbeatNanos = Context.SECOND;
-        private long seenNanos = 120 * Context.SECOND;
         private boolean seed;
         private boolean peerExchange = true;
         private boolean floodPublish = true;
@@ -135,15 +133,6 @@ public final class RouterConfig {
                     interval.compareTo(Duration.ofMillis(10)) >= 0 && interval.compareTo(Duration.ofSeconds(5)) <= 0,
                     "the heartbeat must be from 10 ms to 5 s, but is " + interval);
             heartbeatNanos = interval.toNanos();
-            return this;
-        }
-
-        /** Sets how long the id of a message is remembered, from 30 s to a day. */
-        public Builder seenFor(Duration time) {
-            require(
-                    time.compareTo(Duration.ofSeconds(30)) >= 0 && time.compareTo(Duration.ofDays(1)) <= 0,
-                    "ids must be remembered for 30 s to a day, not for " + time);
-            seenNanos = time.toNanos();
             return this;
         }
 

@@ -17,7 +17,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 
 /**
  * Peers with one topic, connections between them, and virtual time. One thread runs it.
@@ -33,7 +32,7 @@ import java.util.PriorityQueue;
  * <p>Connections are reliable and ordered, and open and close at once. Signatures are not computed, but take their
  * space in each frame. Each setting applies to the peers or connections that are made after it.
  */
-public final class PeerNetwork {
+public final class PeerNetwork extends Timeline {
     /** The topic that all peers join. */
     public static final String TOPIC = "blocks";
 
@@ -44,7 +43,6 @@ public final class PeerNetwork {
     long validationNanos = 1_000_000;
 
     private final long seed;
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
     private final List<SimPeer> peers = new ArrayList<>();
     private final Map<PeerId, SimPeer> byId = new HashMap<>();
     private final List<Publication> publications = new ArrayList<>();
@@ -52,17 +50,8 @@ public final class PeerNetwork {
     private Version version = Version.V1_2;
     private double expectedPerSecond;
     private Bytes payload = Bytes.EMPTY;
-    private long now;
-    private long scheduled;
     private long traceHash;
     private long bytesSent;
-
-    private record Event(long at, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return at != other.at ? Long.compare(at, other.at) : Long.compare(order, other.order);
-        }
-    }
 
     /** Creates an empty network. Equal seeds and equal calls give equal runs. */
     public PeerNetwork(long seed) {
@@ -153,35 +142,12 @@ public final class PeerNetwork {
         }
     }
 
-    /** Schedules an action. Actions for the same moment run in the order in which they were scheduled. */
-    public void after(long delayNanos, Runnable action) {
-        events.add(new Event(now + delayNanos, scheduled++, action));
-    }
-
-    /** Runs the next event if it is due by that time. Otherwise moves the clock there, and returns false. */
-    public boolean step(long untilNanos) {
-        Event next = events.peek();
-        if (next == null || next.at > untilNanos) {
-            now = Math.max(now, untilNanos);
-            return false;
-        }
-        events.remove();
-        now = next.at;
-        next.action.run();
-        return true;
-    }
-
     /** Lets virtual time pass. */
     public void run(Duration time) {
-        long until = now + time.toNanos();
+        long until = now() + time.toNanos();
         while (step(until)) {
             // Each step runs one event.
         }
-    }
-
-    /** Returns the virtual time in nanoseconds. */
-    public long now() {
-        return now;
     }
 
     /** Returns the seed. */
@@ -221,7 +187,7 @@ public final class PeerNetwork {
 
     void departed(SimPeer from, SimPeer to, Rpc frame, int bytes, long latencyNanos) {
         bytesSent += bytes;
-        traceHash = Prng.mix(traceHash + now) + (from.index() * 65_599 + to.index()) * 31L + bytes;
+        traceHash = Prng.mix(traceHash + now()) + (from.index() * 65_599 + to.index()) * 31L + bytes;
         observers.forEach(observer -> observer.departed(from, to, frame, bytes, latencyNanos));
     }
 
@@ -235,7 +201,7 @@ public final class PeerNetwork {
         putInt(id, number);
         Bytes seqno = Bytes.adopt(Arrays.copyOfRange(id, from.length(), id.length));
         Rpc.Message message = new Rpc.Message(TOPIC, payload, from, seqno, SIGNATURE, null);
-        Publication publication = new Publication(number, author, now, valid, MessageId.of(id), message);
+        Publication publication = new Publication(number, author, now(), valid, MessageId.of(id), message);
         publications.add(publication);
         observers.forEach(observer -> observer.published(publication));
         return publication;

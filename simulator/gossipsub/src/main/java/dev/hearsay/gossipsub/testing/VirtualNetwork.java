@@ -3,56 +3,28 @@ package dev.hearsay.gossipsub.testing;
 import dev.hearsay.core.Prng;
 import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.Multiaddr;
-import java.util.Comparator;
+import dev.hearsay.gossipsub.sim.Timeline;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 
 /** What the hosts of one simulation share: the clock, the queue of events, and who listens where. */
-final class VirtualNetwork {
+final class VirtualNetwork extends Timeline {
     private static final long LEAST_LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long MOST_LATENCY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** By then a dial has been answered, and each side has the other's subscriptions. */
     static final long LONGEST_CONNECT_NANOS = 6 * MOST_LATENCY_NANOS;
 
-    private record Event(long time, long order, Runnable action) {}
-
     final Prng random;
     final Map<Multiaddr, VirtualHost> listeners = new HashMap<>();
 
     private final long seed;
-    private final PriorityQueue<Event> events =
-            new PriorityQueue<>(Comparator.comparingLong(Event::time).thenComparingLong(Event::order));
-    private long now;
-    private long scheduled;
     private int machines;
 
     VirtualNetwork(long seed) {
         this.seed = seed;
         random = new Prng(seed);
-    }
-
-    long now() {
-        return now;
-    }
-
-    /** Actions that are due at one time run in the order of these calls. */
-    void after(long delayNanos, Runnable action) {
-        events.add(new Event(now + delayNanos, scheduled++, action));
-    }
-
-    /** Runs the next event. If there is none until {@code end}, moves the clock there and returns false. */
-    boolean step(long end) {
-        if (events.isEmpty() || events.element().time() > end) {
-            now = end;
-            return false;
-        }
-        Event next = events.remove();
-        now = next.time();
-        next.action().run();
-        return true;
     }
 
     int newMachine() {
