@@ -57,6 +57,11 @@ final class Lane {
         return true;
     }
 
+    /** Returns whether no task waits. One may be running. */
+    synchronized boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
     synchronized boolean isCrowded() {
         return queue.size() >= CROWDED_TASKS || bytes >= CROWDED_BYTES;
     }

@@ -6,6 +6,7 @@ import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Arrival;
 import dev.hearsay.gossipsub.router.Rpc;
+import dev.hearsay.gossipsub.wire.KeyCache;
 import dev.hearsay.gossipsub.wire.PeerRecord;
 import dev.hearsay.gossipsub.wire.RpcCodec;
 import dev.hearsay.gossipsub.wire.Signatures;
@@ -30,10 +31,14 @@ final class Signing {
     private static final Bytes ANY_SEQUENCE = Bytes.adopt(new byte[Long.BYTES]);
     private static final Bytes ANY_SIGNATURE = Bytes.adopt(new byte[64]);
 
+    /** A lane, and what belongs to it. */
+    private record Verifier(Lane lane, KeyCache keys, Batches results) {}
+
     private final Context context;
     private final Lane signer;
+    private final Batches signedMessages;
     private final Lane records;
-    private final List<Lane> verifiers = new ArrayList<>();
+    private final List<Verifier> verifiers = new ArrayList<>();
     private final Map<MessageId, List<Arrival>> underway = new HashMap<>();
 
     /** Starts at the clock, so that it also rises across restarts. Belongs to the signer's lane. */
@@ -42,9 +47,11 @@ final class Signing {
     Signing(Context context) {
         this.context = context;
         signer = new Lane(context.workers);
+        signedMessages = new Batches(signer, context.host::execute);
         records = new Lane(context.workers);
         for (int i = 0; i < LANES; i++) {
-            verifiers.add(new Lane(context.workers));
+            Lane lane = new Lane(context.workers);
+            verifiers.add(new Verifier(lane, new KeyCache(), new Batches(lane, context.host::execute)));
         }
         sequence = context.host.epochNanos();
     }
@@ -53,7 +60,7 @@ final class Signing {
     boolean sign(String topic, Bytes data, Consumer<Rpc.Message> then) {
         return signer.offer(data.length(), () -> {
             Rpc.Message message = Signatures.sign(context.settings.identity(), topic, data, ++sequence);
-            context.host.execute(() -> then.accept(message));
+            signedMessages.add(data.length(), () -> then.accept(message));
         });
     }
 
@@ -76,8 +83,8 @@ final class Signing {
         } else if (!joinsEqualCopy(arrival)) {
             List<Arrival> copies = new ArrayList<>(2);
             copies.add(arrival);
-            Lane lane = verifiers.get(Math.floorMod(author.hashCode(), LANES));
-            if (context.backpressure.offerOwn(lane, message.size(), () -> check(arrival, copies))) {
+            Verifier verifier = verifiers.get(Math.floorMod(author.hashCode(), LANES));
+            if (context.backpressure.offerOwn(verifier.lane, message.size(), () -> check(verifier, arrival, copies))) {
                 underway.putIfAbsent(arrival.id(), copies);
             } else {
                 context.router.onDropped(context.host.now(), arrival, DropReason.VALIDATION_QUEUE_FULL);
@@ -108,9 +115,9 @@ final class Signing {
     }
 
     /** Runs on a worker, which leaves the list to the loop. */
-    private void check(Arrival first, List<Arrival> copies) {
-        boolean good = Signatures.verify(first.message());
-        context.host.execute(() -> {
+    private void check(Verifier verifier, Arrival first, List<Arrival> copies) {
+        boolean good = Signatures.verify(first.message(), verifier.keys);
+        verifier.results.add(first.message().size(), () -> {
             underway.remove(first.id(), copies);
             copies.forEach(copy -> conclude(copy, good));
         });

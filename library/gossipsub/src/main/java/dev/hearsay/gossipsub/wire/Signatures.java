@@ -26,6 +26,11 @@ public final class Signatures {
 
     /** Returns whether a message has an author and a sequence number, and that author's signature. Never throws. */
     public static boolean verify(Rpc.Message message) {
+        return verify(message, new KeyCache());
+    }
+
+    /** Does the same, and decodes the author's key only if it is not among these. */
+    public static boolean verify(Rpc.Message message, KeyCache keys) {
         Bytes from = message.from();
         Bytes seqno = message.seqno();
         Bytes signature = message.signature();
@@ -35,7 +40,7 @@ public final class Signatures {
         }
         try {
             PeerId author = PeerId.fromBytes(from);
-            PublicKey key = PublicKey.decode(given != null ? given : PublicKey.inlinedIn(author));
+            PublicKey key = keys.decode(given != null ? given : PublicKey.inlinedIn(author));
             return key.peerId().equals(author) && key.verify(signed(message), signature.toArray());
         } catch (IOException | IllegalArgumentException e) {
             return false;

@@ -2,6 +2,8 @@ package dev.hearsay.gossipsub.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +12,7 @@ import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.router.Rpc;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
@@ -47,6 +50,35 @@ class SignaturesTest {
         Bytes forged = Bytes.of(mallory.sign(Signatures.signed(good)));
         assertTrue(Signatures.verify(with(good, good.signature(), PublicKey.inlinedIn(alice.peerId()))));
         assertFalse(Signatures.verify(with(good, forged, PublicKey.inlinedIn(mallory.peerId()))));
+    }
+
+    @Test
+    void aRememberedKeyVouchesForNoOtherAuthorOrKeyField() {
+        KeyCache keys = new KeyCache();
+        assertTrue(Signatures.verify(good, keys));
+        assertTrue(Signatures.verify(Signatures.sign(mallory, "t", Bytes.EMPTY, 1), keys));
+
+        Bytes forged = Bytes.of(mallory.sign(Signatures.signed(good)));
+        Bytes mallorys = PublicKey.inlinedIn(mallory.peerId());
+        assertFalse(Signatures.verify(with(good, forged, mallorys), keys));
+        assertFalse(Signatures.verify(with(good, forged, null), keys));
+        assertFalse(Signatures.verify(with(good, good.signature(), mallorys), keys));
+    }
+
+    @Test
+    void theKeyThatWasUnusedForLongestIsForgotten() throws IOException {
+        KeyCache keys = new KeyCache();
+        Bytes busy = PublicKey.inlinedIn(alice.peerId());
+        Bytes idle = PublicKey.inlinedIn(mallory.peerId());
+        PublicKey kept = keys.decode(busy);
+        PublicKey forgotten = keys.decode(idle);
+        for (int i = 1; i < KeyCache.MAX_KEYS; i++) {
+            assertSame(kept, keys.decode(busy));
+            byte[] seed = ByteBuffer.allocate(32).putInt(i).array();
+            keys.decode(PublicKey.inlinedIn(Identity.fromSeed(seed).peerId()));
+        }
+        assertSame(kept, keys.decode(busy));
+        assertNotSame(forgotten, keys.decode(idle));
     }
 
     @ParameterizedTest
