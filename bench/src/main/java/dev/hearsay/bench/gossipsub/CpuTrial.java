@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 
 /**
  * Measures the CPU time that a message costs its sender and its receiver, two processes on loopback, for Hearsay and
@@ -15,8 +16,13 @@ import java.util.Locale;
  */
 public final class CpuTrial {
     private static final String JS = "bench/target/node";
-    /** The last one counts. In the first ones, compiling takes about half of the JVM's time. */
+    private static final String ROW = "  %-16s %18s %18s %18s%n";
+
+    /** Each round runs every load. The last shows the steady state. */
     private static final int ROUNDS = 5;
+
+    /** The goals apply to the round after one of warm-up, although the JVM is still compiling then. */
+    private static final int JUDGED_ROUND = 1;
 
     private static final List<String> SYSTEMS = List.of("hearsay", "js-libp2p");
     private static final List<Load> LOADS = List.of(
@@ -31,6 +37,11 @@ public final class CpuTrial {
     private record Cost(double sender, double receiver) {
         double total() {
             return sender + receiver;
+        }
+
+        @Override
+        public String toString() {
+            return String.format(Locale.ROOT, "%.1f + %.1f", sender, receiver);
         }
     }
 
@@ -59,34 +70,43 @@ public final class CpuTrial {
     public static void main(String[] args) throws IOException {
         int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 2;
         List<String> systems = args.length > 1 ? List.of(args).subList(1, args.length) : SYSTEMS;
-        System.out.println("CPU time a message, in microseconds: sender + receiver");
-        List<List<Cost>> costs = new ArrayList<>();
+        System.out.println("CPU time a message, in microseconds: sender + receiver. The goals apply to the short warm-up");
+        List<List<List<Cost>>> costs = new ArrayList<>();
         for (String system : systems) {
-            List<String> command = system.equals("hearsay") ? java(CpuPeer.class) : List.of("node", JS + "/bench.mjs");
-            try (Side sender = new Side(command);
-                    Side receiver = new Side(command)) {
-                System.out.println(system + " on " + sender.ask("runtime"));
-                sender.ask("dial " + receiver.ask("addresses"));
-                List<Cost> first = round(sender, receiver, seconds);
-                List<Cost> last = first;
-                for (int round = 1; round < ROUNDS; round++) {
-                    last = round(sender, receiver, seconds);
-                }
-                costs.add(last);
-                for (int i = 0; i < LOADS.size(); i++) {
-                    System.out.printf(
-                            Locale.ROOT,
-                            "  %-18s %8.1f + %8.1f   (both together in the first round: %.0f)%n",
-                            LOADS.get(i).name,
-                            last.get(i).sender,
-                            last.get(i).receiver,
-                            first.get(i).total());
-                }
-            }
+            List<List<Cost>> rounds = rounds(system, seconds);
+            costs.add(rounds);
+            print((round, load) -> rounds.get(round).get(load).toString());
         }
-        for (int i = 0; systems.equals(SYSTEMS) && i < LOADS.size(); i++) {
-            double ratio = costs.get(0).get(i).total() / costs.get(1).get(i).total();
-            System.out.printf(Locale.ROOT, "%-18s %.2f times js-libp2p%n", LOADS.get(i).name, ratio);
+        if (systems.equals(SYSTEMS)) {
+            System.out.println("hearsay, relative to js-libp2p");
+            print((round, load) -> String.format(
+                    Locale.ROOT,
+                    "%.2f",
+                    costs.get(0).get(round).get(load).total()
+                            / costs.get(1).get(round).get(load).total()));
+        }
+    }
+
+    /** Prints a table, whose cells follow from the indexes of round and load. */
+    private static void print(BiFunction<Integer, Integer, String> cell) {
+        System.out.printf(ROW, "", "no warm-up", "short warm-up", "steady state");
+        for (int i = 0; i < LOADS.size(); i++) {
+            System.out.printf(
+                    ROW, LOADS.get(i).name, cell.apply(0, i), cell.apply(JUDGED_ROUND, i), cell.apply(ROUNDS - 1, i));
+        }
+    }
+
+    private static List<List<Cost>> rounds(String system, int seconds) throws IOException {
+        List<String> command = system.equals("hearsay") ? java(CpuPeer.class) : List.of("node", JS + "/bench.mjs");
+        try (Side sender = new Side(command);
+                Side receiver = new Side(command)) {
+            System.out.println(system + " on " + sender.ask("runtime"));
+            sender.ask("dial " + receiver.ask("addresses"));
+            List<List<Cost>> rounds = new ArrayList<>();
+            while (rounds.size() < ROUNDS) {
+                rounds.add(round(sender, receiver, seconds));
+            }
+            return rounds;
         }
     }
 
