@@ -15,7 +15,7 @@ public final class Coin {
     /** Takes no arguments. */
     public static void main(String[] args) {
         if (args.length > 0) {
-            System.err.println("Usage: java -jar coin.jar");
+            System.err.println("Usage: examples/coin/run");
             System.err.println("Runs twelve nodes of a toy coin and two liars on loopback, and tells what happens.");
             System.exit(args[0].matches("--?h(elp)?") ? 0 : 1);
         }
