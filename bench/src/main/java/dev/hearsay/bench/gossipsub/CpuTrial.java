@@ -70,7 +70,8 @@ public final class CpuTrial {
     public static void main(String[] args) throws IOException {
         int seconds = args.length > 0 ? Integer.parseInt(args[0]) : 2;
         List<String> systems = args.length > 1 ? List.of(args).subList(1, args.length) : SYSTEMS;
-        System.out.println("CPU time a message, in microseconds: sender + receiver. The goals apply to the short warm-up");
+        System.out.println(
+                "CPU time a message, in microseconds: sender + receiver. The goals apply to the short warm-up");
         List<List<List<Cost>>> costs = new ArrayList<>();
         for (String system : systems) {
             List<List<Cost>> rounds = rounds(system, seconds);

@@ -115,7 +115,10 @@ final class PeerPrinter {
                     "score", explanation.score(),
                     "standing", word(explanation.standing()),
                     "terms", explanation.terms().stream().map(PeerPrinter::term).toList(),
-                    "decisions", explanation.decisions().stream().map(PeerPrinter::decision).toList())));
+                    "decisions",
+                            explanation.decisions().stream()
+                                    .map(PeerPrinter::decision)
+                                    .toList())));
             return;
         }
         err.println(ValueText.cell(String.format(

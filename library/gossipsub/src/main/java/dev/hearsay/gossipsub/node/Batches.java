@@ -6,8 +6,8 @@ import java.util.concurrent.Executor;
 
 /**
  * Hands the results of a lane's tasks to the loop, in order. While further tasks wait, results go in batches: waking the
- * loop and writing to a socket for each small message costs a third as much as signing it. Belongs to a lane of width
- * one, each of whose tasks must add a result.
+ * loop for each small message costs up to a third as much as its signature. Belongs to a lane of width one, each of
+ * whose tasks must add a result.
  */
 final class Batches {
     /** Either bound holds a result back for a few milliseconds at most, with Ed25519. */
