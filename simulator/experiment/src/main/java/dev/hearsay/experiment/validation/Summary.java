@@ -31,8 +31,8 @@ final class Summary {
             * Lifeguard: we run a subset of the paper's anomalies, in which long blocks weigh more. The full output shows larger
               differences for single components.
             * Phi accrual: the paper assumes a known mean and deviation. A short window estimates them poorly.
-            * Vyzovitis: the published losses are second-hand, from a network ten times as large. At our size, GossipSub 1.1 loses
-              nothing even without scoring, but Sybils keep their places in the meshes.
+            * Vyzovitis: the published losses are second-hand, from a network ten times as large. Here only GossipSub 1.0 loses
+              messages. With 1.1's other defenses, scoring prevents no loss and little delay; it takes the meshes back from the Sybils.
             """;
 
     private static final List<Line> LINES = List.of(
@@ -68,16 +68,23 @@ final class Summary {
             new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 100", cell(0, "mistakes", "100", "3")),
             new Line("phi", "Hayashibara 2004", "mistakes, phi=3, window 1000", cell(0, "mistakes", "1000", "3")),
             attack(Attack.ECLIPSE, Defense.PLAIN, "% lost"),
+            attack(Attack.ECLIPSE, Defense.UNSCORED, "% lost"),
+            attack(Attack.ECLIPSE, Defense.SCORED, "% lost"),
+            attack(Attack.ECLIPSE, Defense.UNSCORED, "p99 ms"),
+            attack(Attack.ECLIPSE, Defense.SCORED, "p99 ms"),
             attack(Attack.ECLIPSE, Defense.UNSCORED, "Sybils, % of mesh"),
             attack(Attack.ECLIPSE, Defense.SCORED, "Sybils, % of mesh"),
-            attack(Attack.ECLIPSE, Defense.SCORED, "% lost"),
             attack(Attack.COLD_BOOT, Defense.PLAIN, "% lost"),
             attack(Attack.COLD_BOOT, Defense.UNSCORED, "% lost"),
             attack(Attack.COLD_BOOT, Defense.SCORED, "% lost"),
+            attack(Attack.COLD_BOOT, Defense.UNSCORED, "p99 ms"),
+            attack(Attack.COLD_BOOT, Defense.SCORED, "p99 ms"),
+            attack(Attack.COVERT_FLASH, Defense.PLAIN, "% lost"),
             attack(Attack.COVERT_FLASH, Defense.PLAIN, "p99 ms"),
+            attack(Attack.COVERT_FLASH, Defense.UNSCORED, "% lost"),
+            attack(Attack.COVERT_FLASH, Defense.SCORED, "% lost"),
             attack(Attack.COVERT_FLASH, Defense.UNSCORED, "p99 ms"),
             attack(Attack.COVERT_FLASH, Defense.SCORED, "p99 ms"),
-            attack(Attack.COVERT_FLASH, Defense.SCORED, "% lost"),
             spread(Strategy.FLOOD, "copies"),
             spread(Strategy.ANNOUNCE, "copies"),
             spread(Strategy.MESH, "copies"),
