@@ -15,6 +15,7 @@ import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.router.Version;
 import dev.hearsay.gossipsub.wire.PeerRecord;
 import dev.hearsay.gossipsub.wire.RpcCodec;
+import dev.hearsay.sim.cluster.VirtualFuture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

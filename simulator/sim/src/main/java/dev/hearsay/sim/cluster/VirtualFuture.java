@@ -5,8 +5,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A future that completes in virtual time. It refuses to block, because that would never end. */
-final class VirtualFuture<T> extends CompletableFuture<T> {
+/** A future that completes in virtual time. It refuses to block, because that would never end. Internal. */
+public final class VirtualFuture<T> extends CompletableFuture<T> {
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
         return new VirtualFuture<>();
@@ -34,7 +34,7 @@ final class VirtualFuture<T> extends CompletableFuture<T> {
         if (!done) {
             throw new IllegalStateException(
                     "not done yet, and waiting here would never end: virtual time passes only while "
-                            + "the test advances it; use SimulatedClusters.await, or whenComplete");
+                            + "the test advances it; use the fixture's await, or whenComplete");
         }
     }
 }
