@@ -51,8 +51,9 @@ final class EventsInRounds implements Section {
                   an interval on average, not a whole one: between half and two thirds of Pittel's rounds.
                 * A member sends an event 4 ⌈log10(n + 1)⌉ times and then no more. So copies stay bounded, e^-copies is what gossip misses
                   (Demers' law s = e^-m), and with these limits it is nothing that would show here.
-                * At once: the origin mails the event straight to 32 members, and whoever hears of it forwards it after 1 ms, so that a hop takes
-                  2 ms instead of a part of 200. The number of copies stays about the same: those sent at once are taken from the limit.
+                * At once: the origin mails the event straight to all of up to 128 members, and gossip repairs losses after 10 ms. In a larger
+                  pool it mails 32, and whoever hears of it forwards it after 1 ms, so that a hop takes 2 ms instead of a part of 200.
+                  The number of copies stays about the same: those sent at once are taken from the limit.
                 """;
     }
 
