@@ -36,7 +36,7 @@ final class LinkCipher {
     private @Nullable Derived current;
     private int warmUps;
 
-    /** The JDK's cipher is a fifth faster on arrays than on direct buffers. */
+    /** The JDK's cipher is up to a fifth faster on arrays than on direct buffers. */
     private byte[] work = {};
 
     private record Derived(GossipKey from, long epoch, SecretKeySpec key, Cipher aes) {
