@@ -37,7 +37,7 @@ class EndingTest {
                     () -> ending.members().size() == 2 && other.members().size() == 2);
             ending.signal("TERM");
             Await.until("it is not ready", BOUND, () -> probe("/readyz").statusCode() == 503);
-            assertEquals("the agent is shutting down\n", probe("/readyz").body());
+            assertEquals("the agent is ending\n", probe("/readyz").body());
             assertEquals(200, probe("/livez").statusCode(), "nobody should kill it");
             assertEquals("alive {}", other.view("a"));
             assertEquals(2, ending.members().size(), "it answers commands");

@@ -274,7 +274,8 @@ public final class Agent {
         figures.putAll(counters(handlers));
         LOG.info(
                 AgentLog.INDENTED,
-                "Metrics:\n{}",
+                // Scripts find the dump by this heading.
+                "Figures:\n{}",
                 figures.entrySet().stream()
                         .map(figure -> "  " + figure.getKey() + " = " + figure.getValue())
                         .collect(Collectors.joining("\n")));

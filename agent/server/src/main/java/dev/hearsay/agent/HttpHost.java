@@ -45,7 +45,8 @@ record HttpHost(
     @Override
     public String notReady() {
         if (lifecycle.ending()) {
-            return "the agent is shutting down";
+            // Scripts tell a drain from a start by this text.
+            return "the agent is ending";
         }
         return voting.isDone() ? gate.reason() : "this voter abstains for 5 s after its start";
     }
