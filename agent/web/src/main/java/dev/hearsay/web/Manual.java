@@ -38,6 +38,8 @@ final class Manual {
             .escapeHtml(true)
             .sanitizeUrls(true)
             .attributeProviderFactory(context -> (node, tag, attributes) -> reachable(node, tag, attributes))
+            .attributeProviderFactory(context -> new StackedTables())
+            .attributeProviderFactory(context -> (node, tag, attributes) -> markFlag(node, attributes))
             .build();
 
     private Manual() {}
@@ -133,6 +135,13 @@ final class Manual {
         }
     }
 
+    /** A browser would otherwise break the line after a flag's dash. */
+    private static void markFlag(Node node, Map<String, String> attributes) {
+        if (node instanceof Code code && code.getLiteral().matches("-\\S{1,30}")) {
+            attributes.put("class", "flag");
+        }
+    }
+
     private static String title(Node document, String path) {
         for (Node node = document.getFirstChild(); node != null; node = node.getNext()) {
             if (node instanceof Heading) {
@@ -142,7 +151,7 @@ final class Manual {
         return path;
     }
 
-    private static String text(Node node) {
+    static String text(Node node) {
         StringBuilder text = new StringBuilder();
         node.accept(new AbstractVisitor() {
             @Override

@@ -21,6 +21,16 @@ class ManualTest {
     private static final List<String> PAGES = List.of("README.html", "docs/lab.html", "docs/state.html", "index.html");
 
     @Test
+    void only_a_table_of_sentences_is_stacked_and_labelled() {
+        String table = "| key | meaning |\n|---|---|\n| a | ";
+        String sentences = Manual.page("docs/lab.html", table + "word ".repeat(20) + "|\n", "", PAGES);
+        assertTrue(sentences.contains("class=\"stacked\""), sentences);
+        assertTrue(sentences.contains("<td data-label=\"meaning\">word"), sentences);
+        String numbers = Manual.page("docs/lab.html", table + "1 |\n", "", PAGES);
+        assertTrue(numbers.contains("<table tabindex=\"0\">") && numbers.contains("<td>1</td>"), numbers);
+    }
+
+    @Test
     void a_link_to_a_document_leads_to_its_page_and_one_out_of_the_site_is_text() {
         String page = Manual.page(
                 "docs/lab.html",
