@@ -116,7 +116,7 @@ function draw(list, note, state, view) {
   } else {
     merge(list, matching);
   }
-  const kept = `Listed: ${count(matching.length)}, of ${counted(state.events.length, "event")} kept. At most ${LINES} are listed and ${count(BOUNDS.events)} kept; older ones are dropped.`;
+  const kept = `Showing ${count(matching.length)} of ${counted(state.events.length, "event")}. At most ${LINES} are listed and ${count(BOUNDS.events)} kept; older ones are dropped.`;
   setText(note, view.pausedAt === null ? kept : `Paused; ${counted(newer, "newer event waits", "newer events wait")}.`);
 }
 

@@ -224,7 +224,7 @@ function drawRoundTrips(state, parts, name) {
     parts.rttNote,
     error === undefined
       ? "Its coordinate is not known yet."
-      : `${fromHere}Estimated from coordinates; its own coordinate may be off by ${Math.round(error * 100)} %, by its own estimate.`,
+      : `${fromHere}Estimated from coordinates; the member puts the error of its own at ${Math.round(error * 100)} %.`,
   );
 }
 

@@ -100,7 +100,7 @@ function skeleton(view) {
   parts.key.removeAttribute("maxlength");
   const heads = ["Member", "Owns", "Share", "Holds", "Moved"].map((name, i) => el("th", { scope: "col", class: i > 0 ? "number" : null }, name));
   const table = el("table", { class: "shares", "aria-labelledby": "shares-title" }, el("thead", {}, el("tr", {}, heads)), parts.shares);
-  const legend = el("p", { class: "quiet small" }, "Holds includes copies. Choose a member to find it on the ring.");
+  const legend = el("p", { class: "quiet small" }, "The column Holds includes copies. Choose a member to find it on the ring.");
   parts.map = el(
     "div",
     { class: "two" },

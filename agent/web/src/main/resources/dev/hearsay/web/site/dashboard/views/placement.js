@@ -20,7 +20,7 @@ export function placementForm() {
   const form = el(
     "form",
     { id: "partitions-form" },
-    field("among", "Among: one TAG=REGEXP a line", el("textarea", { rows: 1, placeholder: "all members" })),
+    field("among", "Among: one TAG=REGEXP per line", el("textarea", { rows: 1, placeholder: "all members" })),
     field("count", "Partitions", el("input", { placeholder: "1024", inputMode: "numeric" })),
     field("replicas", "Replicas", el("input", { placeholder: "1", inputMode: "numeric" })),
     field("load", "Load limit", el("input", { placeholder: "1.25" })),

@@ -89,7 +89,7 @@ function queryForm() {
     payload: el("textarea", { id: "query-payload", rows: 2, spellcheck: false }),
     nodes: input("query-nodes", { placeholder: "all, or names separated by commas" }),
     tags: input("query-tags", { placeholder: "all; or zone=a role=^web" }),
-    timeout: input("query-timeout", { placeholder: "automatic, or such as 5s", class: "short" }),
+    timeout: input("query-timeout", { placeholder: "automatic, or e.g. 5s", class: "short" }),
   };
   const ack = el("input", { type: "checkbox", id: "query-ack", checked: true });
   const result = el("p", { id: "query-problem", role: "status" });
@@ -118,7 +118,7 @@ function queryForm() {
     fields,
     result,
     stop,
-    card: card("ask-title", "Ask the members", null, el("p", { class: "quiet" }, "Members with a handler for it answer."), element),
+    card: card("ask-title", "Ask the members", null, el("p", { class: "quiet" }, "Members answer if they have a handler for the query."), element),
     running: (on) => {
       submit.disabled = on;
       stop.disabled = !on;
