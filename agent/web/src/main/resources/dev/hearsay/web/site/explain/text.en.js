@@ -150,7 +150,7 @@ export default {
 
   "strangers.title": "Among strangers, a liar is cut out",
   "strangers.text": "In an open network anybody can join, and anybody can lie. With GossipSub, each peer forwards blocks to a few neighbors, its mesh. It validates every block first, and keeps its own score for every neighbor.",
-  "strangers.text2": "One peer starts to forge blocks. Nobody votes: each neighbor sees the forgeries for itself, and hangs up. The framed peer is one such witness. Click any peer to make it the forger.",
+  "strangers.text2": "One peer starts to forge blocks. Nobody votes: each neighbor sees the forgeries for itself, and hangs up. The peer in the square is one such witness. Click any peer to make it the forger.",
   "strangers.note": "The router and its scoring are the real ones. For a clear picture, peers dial those nearby, and a mesh aims at four peers instead of six. An author sends its own block to all its neighbors.",
   "strangers.another": "Choose another forger",
   "strangers.quote": "The witness’s router explains its score:",
