@@ -12,7 +12,7 @@ import org.commonmark.renderer.html.AttributeProvider;
 /** Marks the tables that hold sentences, and labels their cells, so that the style sheet can stack them on a phone. */
 final class StackedTables implements AttributeProvider {
     /** The most characters in a cell of a table that keeps its columns. */
-    private static final int SHORT = 45;
+    private static final int SHORT = 40;
 
     private List<String> headings = List.of();
     private int column;
