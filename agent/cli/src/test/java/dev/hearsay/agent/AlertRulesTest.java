@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The alert rules that docs/production.md recommends. */
 @Timeout(120)
+@Tag("slow")
 class AlertRulesTest {
     private static final Path RULES = Path.of("../../deploy/prometheus/alerts.yaml");
     private static final String HOST = "127.0.79.1";

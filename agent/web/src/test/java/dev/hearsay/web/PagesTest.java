@@ -3,6 +3,7 @@ package dev.hearsay.web;
 import dev.hearsay.lab.NodeJs;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -10,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The logic of the pages that needs no page: logs, clocks, links, streams, what the dashboard knows. Its tests are the scripts in
  * {@code src/test/javascript}.
  */
+@Tag("slow")
 class PagesTest {
     private static final Path SITE = Path.of("src", "main", "resources", "dev", "hearsay", "web", "site");
     private static final Path TESTS = Path.of("src", "test", "javascript");

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.web.context.WebServerGracefulShutdownLifecycle;
@@ -22,6 +23,7 @@ import org.springframework.context.annotation.Configuration;
 
 /** {@link Partitions} as an ordinary bean. A partition's state counts how often it has moved. */
 @HearsayTest(value = HandoverTest.App.class, instances = 1, properties = "spring.main.web-application-type=none")
+@Tag("slow")
 class HandoverTest {
     private static final int COUNT = 16;
     private static final Duration PATIENCE = Duration.ofMinutes(1);

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process whose clock is set while it runs, with Debian's libfaketime. */
+@Tag("slow")
 class JumpingClockTest {
     /** Where Debian has the library, below the folder of the architecture. */
     private static final String LIBRARY = "faketime/libfaketimeMT.so.1";

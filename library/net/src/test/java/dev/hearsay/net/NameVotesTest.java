@@ -13,9 +13,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two processes with one name: over sockets. */
+@Tag("slow")
 class NameVotesTest {
     private final Nodes nodes = Nodes.onOneLoop();
 

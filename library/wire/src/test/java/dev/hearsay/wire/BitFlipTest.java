@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every bit of every golden vector, flipped: it is refused, or gives a message, and {@code bitflips.txt} has what came of
  * how many. With {@code -Dbitflips.rewrite=true} that file is written anew: review the diff.
  */
+@Tag("slow")
 class BitFlipTest {
     private static final Path GOLDEN = Path.of("src/test/resources/bitflips.txt");
 

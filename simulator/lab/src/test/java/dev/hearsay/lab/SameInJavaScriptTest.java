@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same settings, seed and actions do the same in a browser as on a JVM: each record, all totals, the trace hash, and what is said of links and scenarios. */
+@Tag("slow")
 class SameInJavaScriptTest {
     private static final List<String> LINKS = List.of(
             "protocol=push&n=300&loss=10&seed=3&do=300:crash:5-20,450:pause:30.31,700:resume:30,900:restart:5-9",

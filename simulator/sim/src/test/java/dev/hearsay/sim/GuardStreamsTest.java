@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What guard streams notice, and what they must not take for more than it is. */
+@Tag("slow")
 class GuardStreamsTest {
     /** After the streams are open, and the young ones have lasted longer than opening one can take. */
     private static final Duration SETTLED = Duration.ofSeconds(15);

@@ -14,9 +14,11 @@ import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.Tags;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three generations of programs in one cluster, and a fourth that cannot be there, over the bytes of each. */
+@Tag("slow")
 class MixedVersionsTest {
     private static final Duration DETECTED = Duration.ofSeconds(60);
     private static final Duration REPAIRED = Duration.ofMinutes(5);

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds the simulated protocol against what the papers say it must do. */
+@Tag("slow")
 class TheoryTest {
     private static Simulation joined(int nodes, long seed) {
         return joined(Simulation.of(nodes).seed(seed));

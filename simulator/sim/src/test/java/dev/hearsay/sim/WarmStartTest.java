@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class WarmStartTest {
     @Test
     void everybody_is_known_at_time_0_and_nobody_has_anything_to_tell() {

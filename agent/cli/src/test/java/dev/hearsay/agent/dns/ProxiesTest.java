@@ -26,6 +26,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * HAProxy and nginx with the manual's configurations, and {@code dig}, follow a service through an agent. The web servers outlive their
  * members, so only DNS can take one out.
  */
+@Tag("slow")
 class ProxiesTest {
     private static final String GATEWAY = "127.0.53.11";
     private static final String FIRST = "127.0.53.12";

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs a {@link Crew} for many seeds. {@code -Dhearsay.seed=17} repeats one, and {@code -Dhearsay.seeds} scales their number. */
+@Tag("slow")
 class BoardUnderFaultsTest {
     @Test
     void killsLoseNoTaskAndDoubleNoneAndTheWorkOfTheDeadComesBack() {

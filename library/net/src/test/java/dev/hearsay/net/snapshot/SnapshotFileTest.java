@@ -24,10 +24,12 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
+@Tag("slow")
 class SnapshotFileTest {
     private static final Address A = Address.ipv4(10, 0, 0, 1, 7946);
     private static final Address B = Address.ipv4(10, 0, 0, 2, 7947);

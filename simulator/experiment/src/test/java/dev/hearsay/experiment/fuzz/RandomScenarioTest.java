@@ -12,8 +12,10 @@ import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RandomScenarioTest {
     private static final int MANY = 1_500;
 

@@ -11,8 +11,10 @@ import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ReducerTest {
     private static final Duration LONG = Duration.ofMinutes(5);
 

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the scenarios in {@code findings/}, each of which has shown a fault. To add one, copy the fuzzer's file there. */
+@Tag("slow")
 class FindingsTest {
     private static Path folder() throws URISyntaxException {
         return Path.of(FindingsTest.class.getResource("findings").toURI());

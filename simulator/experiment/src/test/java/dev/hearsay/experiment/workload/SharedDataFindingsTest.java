@@ -7,9 +7,11 @@ import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios in which the fuzzer has found a fault of shared state. */
+@Tag("slow")
 class SharedDataFindingsTest {
     private static void holds(String scenario, long... seeds) {
         for (long seed : seeds) {

@@ -10,12 +10,14 @@ import dev.hearsay.gossipsub.router.RouterConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What routers achieve together, under the {@link Checkers}. A hundredth of {@code -Dhearsay.seeds} is run. */
+@Tag("slow")
 class PromisesTest {
     static LongStream seeds() {
         Long only = Long.getLong("hearsay.seed");

@@ -18,10 +18,12 @@ import dev.hearsay.sim.Network;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes of which only the shared state is there spread an entry as whole nodes do. They do not meet the same luck, so averages are compared. */
+@Tag("slow")
 class SameAsWholeNodesTest {
     private static final int NODES = 80;
     private static final int SEEDS = 24;

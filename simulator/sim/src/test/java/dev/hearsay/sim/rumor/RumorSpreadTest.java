@@ -10,9 +10,11 @@ import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
+@Tag("slow")
 class RumorSpreadTest {
     private static final int MANY = 10_000;
     private static final Duration LINK = Duration.ofMillis(1);

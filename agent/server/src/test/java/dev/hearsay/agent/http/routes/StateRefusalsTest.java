@@ -21,9 +21,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is refused of requests about shared state, with which status, naming what. */
+@Tag("slow")
 class StateRefusalsTest {
     private static final String LONG = "a".repeat(513);
 
