@@ -42,7 +42,8 @@ public final class TopicsWorkload implements WorkloadType {
         int topics = keys.count("topics", 1, 1, 100);
         int maxBytes = keys.count("max-bytes", 100, Integer.BYTES, Topic.MAX_BYTES);
         Duration churn = keys.duration("resubscribe-every", Duration.ofMinutes(1));
-        return stage -> new Run(stage, every, topics, maxBytes, churn);
+        int burst = keys.count("burst", 1, 1, 1_000);
+        return stage -> new Run(stage, every, topics, maxBytes, churn, burst);
     }
 
     /** These make a subscriber lag. */
@@ -57,7 +58,8 @@ public final class TopicsWorkload implements WorkloadType {
                 "every", dice.millis(300, 10_000),
                 "topics", dice.pick("1", "1", "3"),
                 "max-bytes", dice.pick("100", "100", "100000"),
-                "resubscribe-every", dice.chance(50) ? "1d" : dice.millis(2_000, 600_000));
+                "resubscribe-every", dice.chance(50) ? "1d" : dice.millis(2_000, 600_000),
+                "burst", dice.pick("1", "1", "5"));
     }
 
     /** A session's history ends after ten minutes. */
@@ -94,15 +96,17 @@ public final class TopicsWorkload implements WorkloadType {
         private final int topics;
         private final int maxBytes;
         private final Duration churn;
+        private final int burst;
         private final TopicReader.Ledger ledger = new TopicReader.Ledger();
         private final List<Subscriber> subscribers = new ArrayList<>();
         private final List<Instance> awaitingFutures = new ArrayList<>();
 
-        Run(Stage stage, Duration every, int topics, int maxBytes, Duration churn) {
+        Run(Stage stage, Duration every, int topics, int maxBytes, Duration churn, int burst) {
             this.stage = stage;
             this.topics = topics;
             this.maxBytes = maxBytes;
             this.churn = churn;
+            this.burst = burst;
             stage.work(every, this::publish);
             stage.work(churn, this::resubscribe);
             Conditions.aroundFaults(stage, () -> stage.active().forEach(this::publish));
@@ -167,9 +171,18 @@ public final class TopicsWorkload implements WorkloadType {
             }
         }
 
+        /** Messages that are published at one moment travel as a batch. Only the last may be large. */
         private void publish(Instance publisher) {
-            TopicReader.Message message = ledger.add(publisher, anyTopic(), stage.now());
+            String topic = anyTopic();
+            for (int small = burst == 1 ? 0 : stage.dice().between(0, burst - 1); small > 0; small--) {
+                publish(publisher, topic, Integer.BYTES);
+            }
             int bytes = stage.dice().chance(95) ? Integer.BYTES : stage.dice().between(Integer.BYTES, maxBytes);
+            publish(publisher, topic, bytes);
+        }
+
+        private void publish(Instance publisher, String topic, int bytes) {
+            TopicReader.Message message = ledger.add(publisher, topic, stage.now());
             awaitingFutures.add(publisher);
             var unused = publisher
                     .cluster()
