@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Checks of what documents say. {@link Links} checks where they lead. */
 final class Documents {
@@ -87,5 +88,16 @@ final class Documents {
     /** The names of all top-level types, by file. */
     static Set<String> typeNames(List<TextFile> javaFiles) {
         return javaFiles.stream().map(f -> f.name().replace(".java", "")).collect(Collectors.toSet());
+    }
+
+    /** Returns the cells of the first table below a heading, row by row. */
+    static List<List<String>> table(String markdown, String heading) {
+        return markdown.lines()
+                .dropWhile(line -> !line.endsWith("# " + heading))
+                .dropWhile(line -> !line.startsWith("|"))
+                .takeWhile(line -> line.startsWith("|"))
+                .filter(line -> !line.startsWith("|-"))
+                .map(line -> Stream.of(line.substring(1).split("\\|")).map(String::strip).toList())
+                .toList();
     }
 }

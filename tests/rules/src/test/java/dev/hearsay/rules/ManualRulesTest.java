@@ -58,6 +58,25 @@ class ManualRulesTest {
                         .map(line -> page.path() + " should link to docs/performance.md instead of: " + line)));
     }
 
+    @ParameterizedTest
+    @CsvSource({"killed, `kill -9`", "hung, `SIGSTOP`", "message, message", "sends, idle B/s", "millicores, idle millicores"})
+    void theReadmeRepeatsTheMeasuredComparison(String readmeRow, String measuredColumn) {
+        List<List<String>> readme = Documents.table(REPOSITORY.read("README.md"), "How it compares");
+        List<List<String>> measured = Documents.table(REPOSITORY.read("docs/performance.md"), "Beside other systems");
+        int column = measured.get(0).indexOf(measuredColumn);
+        for (int i = 1; i < readme.get(0).size(); i++) {
+            String system = readme.get(0).get(i);
+            assertEquals(
+                    row(measured, system).get(column),
+                    row(readme, readmeRow).get(i).replace(" B/s", ""),
+                    system);
+        }
+    }
+
+    private static List<String> row(List<List<String>> table, String word) {
+        return table.stream().filter(row -> row.get(0).contains(word)).findFirst().orElseThrow();
+    }
+
     private static Stream<TextFile> under(String path) {
         return DOCUMENTS.stream().filter(document -> document.path().startsWith(path));
     }
