@@ -59,7 +59,13 @@ class ManualRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"killed, `kill -9`", "hung, `SIGSTOP`", "message, message", "sends, idle B/s", "millicores, idle millicores"})
+    @CsvSource({
+        "killed, `kill -9`",
+        "hung, `SIGSTOP`",
+        "message, message",
+        "sends, idle B/s",
+        "millicores, idle millicores"
+    })
     void theReadmeRepeatsTheMeasuredComparison(String readmeRow, String measuredColumn) {
         List<List<String>> readme = Documents.table(REPOSITORY.read("README.md"), "How it compares");
         List<List<String>> measured = Documents.table(REPOSITORY.read("docs/performance.md"), "Beside other systems");
@@ -74,7 +80,10 @@ class ManualRulesTest {
     }
 
     private static List<String> row(List<List<String>> table, String word) {
-        return table.stream().filter(row -> row.get(0).contains(word)).findFirst().orElseThrow();
+        return table.stream()
+                .filter(row -> row.get(0).contains(word))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static Stream<TextFile> under(String path) {
