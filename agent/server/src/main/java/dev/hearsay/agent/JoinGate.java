@@ -163,7 +163,7 @@ final class JoinGate implements AutoCloseable {
         if (comparison != null && comparison.isDone() && !comparison.isCompletedExceptionally()) {
             LOG.debug("caught up with the cluster");
             open();
-        } else if (now - deadline >= 0 && !isFetchProgressing()) {
+        } else if (now - deadline >= 0 && !isFetchProgressing() && !isFirstChunkOnItsWay(now)) {
             LOG.warn(
                     "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
                             + "The first members of a new cluster do so, too",
@@ -231,6 +231,11 @@ final class JoinGate implements AutoCloseable {
 
     private boolean isFetchProgressing() {
         return fetching && clock.getAsLong() - progressAt < STALLED.toNanos();
+    }
+
+    /** Progress is reported after each chunk, and on a slow link the first one can outlast the wait. */
+    private boolean isFirstChunkOnItsWay(long now) {
+        return now - deadline < STALLED.toNanos() && "1".equals(cluster.stats().get("hearsay.state_fetching"));
     }
 
     /** Stops waiting. The gate stays closed. */

@@ -13,6 +13,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When an agent begins to answer for the cluster, in virtual time. Node 0 has the data. */
 class JoinGateTest {
@@ -96,6 +98,16 @@ class JoinGateTest {
         JoinGate gate = gate(1, true, Duration.ofSeconds(2));
         seeds(1, 0);
         assertTrue(nodes.await(() -> opensWith(1500, 1, gate), BOUND).toSeconds() > 10);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 60000", "300, 2000", "5000, 100"})
+    void aFirstChunkThatTakesLongerThanTheWaitKeepsItClosed(int keys, int bytes) {
+        write(keys, bytes);
+        nodes.network(Network.lan().withBandwidth(30_000));
+        JoinGate gate = gate(1, true, Duration.ofSeconds(2));
+        seeds(1, 0);
+        nodes.await(() -> opensWith(keys, 1, gate), BOUND);
     }
 
     @Test

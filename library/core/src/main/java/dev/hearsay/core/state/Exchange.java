@@ -695,9 +695,9 @@ final class Exchange {
         return open != null && open.stream != 0;
     }
 
-    /** Returns whether a fetch in chunks is under way, or a failed one is likely to be retried with success. */
+    /** Returns whether a fetch is under way, or a failed one is likely to be retried with success. */
     boolean fetching() {
-        return (open != null && open.chunked)
+        return (open != null && (open.chunked || open.stream != 0 || !open.missing.isEmpty()))
                 || (failures > 0 && failures < FAILURES_TO_REPORT && partners.count(1) > 0);
     }
 }

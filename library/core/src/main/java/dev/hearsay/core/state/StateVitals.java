@@ -11,7 +11,7 @@ package dev.hearsay.core.state;
  * @param wanted entries that this node has requested and not received
  * @param alone this node's own writes that no other member is known to have
  * @param horizon the stamp up to which tombstones were dropped; 0 for none
- * @param fetching whether entries are being fetched in chunks, or a fetch that broke off is about to be resumed
+ * @param fetching whether a comparison is fetching entries, or a fetch that broke off is about to be resumed
  */
 public record StateVitals(
         int entries,
