@@ -45,11 +45,6 @@ public final class SiteFile {
         this.etag = tag(content);
     }
 
-    /** Where it is in the site, without a slash at the front. */
-    public String path() {
-        return path;
-    }
-
     /** Its content type, by its ending; any bytes if that is not known. */
     public String type() {
         return TYPES.getOrDefault(ending(), "application/octet-stream");

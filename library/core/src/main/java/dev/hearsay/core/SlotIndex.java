@@ -1,7 +1,5 @@
 package dev.hearsay.core;
 
-import java.util.Arrays;
-
 /**
  * Finds the slots of a table by well-mixed tags of 32 bits, with linear probing. Several slots may have the same tag. A search
  * mostly reads one cache line, and the garbage collector has no reference to follow.
@@ -69,12 +67,6 @@ public final class SlotIndex {
         }
         cells[gap + 1] = 0;
         size--;
-    }
-
-    /** Removes all slots, and keeps the capacity. */
-    public void clear() {
-        Arrays.fill(cells, 0);
-        size = 0;
     }
 
     private int search(int from, int tag) {

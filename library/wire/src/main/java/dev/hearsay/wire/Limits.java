@@ -16,9 +16,6 @@ public final class Limits {
     /** Most parts of a compound that we send: memberlist before 0.2.4 misreads 128 and more. */
     public static final int PARTS_SENT = 127;
 
-    /** Most parts of a compound that can arrive: the count is one byte. */
-    public static final int PARTS_RECEIVED = 255;
-
     /**
      * Most parts of one packet, all its compounds together: four times what a plain compound can have. Further parts
      * are dropped. Without this limit, a compressed packet of 2 KiB could hold 60,000 parts, each of which costs an

@@ -41,10 +41,6 @@ public final class Buffer {
         return start;
     }
 
-    int end() {
-        return end;
-    }
-
     /** Appends bytes that the caller then fills in, and returns their index in {@link #array}, which may be new. */
     int extend(int length) {
         reserve(length);

@@ -40,7 +40,6 @@ public final class PeerNetwork extends Timeline {
 
     final Prng random;
     final List<Observer> observers = new ArrayList<>();
-    long validationNanos = 1_000_000;
 
     private final long seed;
     private final List<SimPeer> peers = new ArrayList<>();
@@ -68,12 +67,6 @@ public final class PeerNetwork extends Timeline {
     /** Sets the version that connections negotiate. The default is 1.2. */
     public PeerNetwork version(Version negotiated) {
         version = negotiated;
-        return this;
-    }
-
-    /** Sets how long every validator takes. The default is 1 ms. */
-    public PeerNetwork validation(Duration time) {
-        validationNanos = time.toNanos();
         return this;
     }
 

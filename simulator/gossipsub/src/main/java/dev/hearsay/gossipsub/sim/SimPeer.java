@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A router in a {@link PeerNetwork}, with the driver around it. Like a real peer, it hangs up on the graylisted. */
 public final class SimPeer {
+    /** How long every validator takes. */
+    private static final long VALIDATION_NANOS = 1_000_000;
+
     /** The id of an Ed25519 key begins with these bytes, and has 38. */
     private static final byte[] ID_PREFIX = {0, 36, 8, 1, 18, 32};
 
@@ -198,7 +201,7 @@ public final class SimPeer {
 
         @Override
         public void validate(Arrival arrival) {
-            network.after(network.validationNanos, () -> {
+            network.after(VALIDATION_NANOS, () -> {
                 Publication publication = network.publication(arrival.message());
                 network.observers.forEach(observer -> observer.validated(SimPeer.this, publication));
                 if (publication.valid()) {
