@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.wire.Sha256;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -13,8 +14,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -206,11 +205,6 @@ final class KeyDigest {
     }
 
     private static long sha256(byte[] bytes) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes))
-                    .getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM must have SHA-256", e);
-        }
+        return ByteBuffer.wrap(Sha256.of(bytes)).getLong();
     }
 }

@@ -1,7 +1,6 @@
 package dev.hearsay.gossipsub;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import dev.hearsay.wire.Sha256;
 
 /**
  * Computes the ids of a topic's messages. All peers of a topic need the same function. It runs on the peer's event loop
@@ -11,13 +10,7 @@ import java.security.NoSuchAlgorithmException;
 @FunctionalInterface
 public interface MessageIds {
     /** The SHA-256 of the data: equal data is one message, whoever publishes it. */
-    MessageIds SHA_256 = message -> {
-        try {
-            return MessageId.of(MessageDigest.getInstance("SHA-256").digest(message.data()));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
-    };
+    MessageIds SHA_256 = message -> MessageId.of(Sha256.of(message.data()));
 
     /** Returns the id of the message, whose {@link PeerMessage#id()} is not known yet. */
     MessageId of(PeerMessage message);

@@ -2,12 +2,11 @@ package dev.hearsay.agent.project;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.wire.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
@@ -49,13 +48,8 @@ public record Project(Path root, Path identity) {
 
     /** Returns the name of the project's folder in the state directory. It is part of the stored format. */
     String folderName() {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest(identity.toString().getBytes(UTF_8));
-            return label(identity) + "-" + HexFormat.of().formatHex(hash, 0, 8);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        byte[] hash = Sha256.of(identity.toString().getBytes(UTF_8));
+        return label(identity) + "-" + HexFormat.of().formatHex(hash, 0, 8);
     }
 
     /** Returns a short word for this working tree. */

@@ -2,6 +2,7 @@ package dev.hearsay.gossipsub.wire;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hearsay.wire.Sha256;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import javax.crypto.Mac;
@@ -126,7 +127,7 @@ final class NoiseHandshake {
     }
 
     private byte[] mixHash(byte[] data) {
-        MessageDigest digest = PublicKey.sha256();
+        MessageDigest digest = Sha256.newDigest();
         digest.update(hash);
         hash = digest.digest(data);
         return data;

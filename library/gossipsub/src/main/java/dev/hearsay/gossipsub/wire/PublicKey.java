@@ -2,12 +2,11 @@ package dev.hearsay.gossipsub.wire;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.wire.Sha256;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.Signature;
 import java.security.interfaces.ECPublicKey;
 import java.security.interfaces.RSAPublicKey;
@@ -75,7 +74,7 @@ public final class PublicKey {
         boolean inline = encoded.length() <= MAX_INLINE_BYTES;
         Buffer multihash = new Buffer();
         multihash.writeByte(inline ? 0 : 0x12);
-        multihash.writeFrame(inline ? encoded.toArray() : sha256().digest(encoded.toArray()));
+        multihash.writeFrame(inline ? encoded.toArray() : Sha256.of(encoded.toArray()));
         return PeerId.fromBytes(Bytes.adopt(multihash.take(multihash.size())));
     }
 
@@ -95,14 +94,6 @@ public final class PublicKey {
             return verifier.verify(data, signature);
         } catch (GeneralSecurityException | IOException | RuntimeException e) {
             return false;
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this JVM lacks SHA-256", e);
         }
     }
 
@@ -147,7 +138,7 @@ public final class PublicKey {
             BigInteger[] rs = StandardDSAEncoding.INSTANCE.decode(curve.getN(), signature);
             ECDSASigner signer = new ECDSASigner();
             signer.init(false, key);
-            return signer.verifySignature(sha256().digest(data), rs[0], rs[1]);
+            return signer.verifySignature(Sha256.of(data), rs[0], rs[1]);
         };
     }
 

@@ -2,9 +2,8 @@ package dev.hearsay.experiment.sweep;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.hearsay.experiment.report.StableJson;
+import dev.hearsay.wire.Sha256;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -112,13 +111,8 @@ public record Plan(String scenario, String text, List<Axis> axes, Seeds seeds) {
 
     /** Returns a hash of the plan's canonical form, in hexadecimal. */
     public String fingerprint() {
-        try {
-            byte[] hash = MessageDigest.getInstance("SHA-256")
-                    .digest(PlanJson.canonical(this).getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(hash, 0, 16);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        byte[] hash = Sha256.of(PlanJson.canonical(this).getBytes(StandardCharsets.UTF_8));
+        return HexFormat.of().formatHex(hash, 0, 16);
     }
 
     /** Describes how this plan differs from the other; empty if they are equal. */

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.agent.consul.http.Lookup.Topic;
+import dev.hearsay.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -61,11 +61,7 @@ public final class BlockingQueries {
     public BlockingQueries(ScheduledExecutorService loop, IndexClock clock) {
         this.loop = loop;
         this.clock = clock;
-        try {
-            this.sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM has SHA-256", e);
-        }
+        this.sha256 = Sha256.newDigest();
     }
 
     /** Says that a source may have changed, after the change has become visible. Calls in quick succession count as one. */
