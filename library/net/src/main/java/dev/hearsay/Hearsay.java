@@ -9,6 +9,7 @@ import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
@@ -533,9 +534,7 @@ public final class Hearsay {
         }
 
         private static int port(String what, int port) {
-            if (port < 0 || port > 0xFFFF) {
-                throw new IllegalArgumentException(what + " port " + port + " is out of range: must be 0 to 65535");
-            }
+            Bounds.range(what + " port", port, 0, 0xFFFF);
             return port;
         }
     }

@@ -50,9 +50,7 @@ public final class Address {
         if (length != 4 && length != 16) {
             throw new IllegalArgumentException("IP address has " + length + " bytes: must be 4 or 16");
         }
-        if (port < 0 || port > 0xFFFF) {
-            throw new IllegalArgumentException("port " + port + " is out of range: must be 0 to 65535");
-        }
+        Bounds.range("port", port, 0, 0xFFFF);
         return new Address(Arrays.copyOfRange(source, from, from + length), port);
     }
 

@@ -25,4 +25,11 @@ public final class Bounds {
         }
         return value;
     }
+
+    /** Checks that the value is between 0 and 1. */
+    public static void share(String field, double value) {
+        if (!(value >= 0 && value <= 1)) {
+            throw new IllegalArgumentException(field + " " + value + " is out of range: must be 0 to 1");
+        }
+    }
 }

@@ -5,6 +5,7 @@ import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
 import dev.hearsay.net.host.Routes;
+import dev.hearsay.node.runtime.Endpoints;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -62,13 +63,9 @@ final class OwnAddress {
     }
 
     private static InetAddress loopback(boolean v6) {
-        try {
-            byte[] bytes = new byte[v6 ? 16 : 4];
-            bytes[0] = (byte) (v6 ? 0 : 127);
-            bytes[bytes.length - 1] = 1;
-            return InetAddress.getByAddress(bytes);
-        } catch (java.net.UnknownHostException e) {
-            throw new IllegalStateException("4 or 16 bytes are an address", e);
-        }
+        byte[] bytes = new byte[v6 ? 16 : 4];
+        bytes[0] = (byte) (v6 ? 0 : 127);
+        bytes[bytes.length - 1] = 1;
+        return Endpoints.toIp(bytes);
     }
 }

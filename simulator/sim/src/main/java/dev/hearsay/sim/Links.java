@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Prng;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -139,8 +140,8 @@ final class Links {
 
     /** Sets the shares of incoming and outgoing packets that the machine loses. */
     void degrade(SimNode node, double lossIn, double lossOut) {
-        Network.share("lossIn", lossIn);
-        Network.share("lossOut", lossOut);
+        Bounds.share("lossIn", lossIn);
+        Bounds.share("lossOut", lossOut);
         if (lossIn == 0 && lossOut == 0) {
             degraded.remove(node.index());
         } else {

@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.core.Bounds;
 import java.time.Duration;
 
 /**
@@ -48,10 +49,10 @@ public record Network(
      * @throws IllegalArgumentException naming the field, the value and the rule
      */
     public Network {
-        share("loss", loss);
-        share("duplication", duplication);
-        share("reordering", reordering);
-        share("corruption", corruption);
+        Bounds.share("loss", loss);
+        Bounds.share("duplication", duplication);
+        Bounds.share("reordering", reordering);
+        Bounds.share("corruption", corruption);
         amount("bandwidth", bandwidth, MAX_BANDWIDTH);
         amount("queueBytes", queueBytes, MAX_QUEUE_BYTES);
     }
@@ -126,12 +127,6 @@ public record Network(
     /** Returns whether packets may be lost, or arrive too late or too damaged to be of use. */
     boolean lossy() {
         return loss > 0 || corruption > 0 || reordering > 0;
-    }
-
-    static void share(String field, double value) {
-        if (!(value >= 0 && value <= 1)) {
-            throw new IllegalArgumentException(field + " " + value + " is out of range: must be 0 to 1");
-        }
     }
 
     private static void amount(String field, long value, long most) {

@@ -54,9 +54,7 @@ public final class Zones {
      * @throws IllegalArgumentException if a size is below 1, or there are none, or more than {@value #MAX_ZONES}
      */
     public static Zones sizes(int... sizes) {
-        if (sizes.length < 1 || sizes.length > MAX_ZONES) {
-            throw new IllegalArgumentException("zones " + sizes.length + " is out of range: must be 1 to " + MAX_ZONES);
-        }
+        Bounds.range("zones", sizes.length, 1, MAX_ZONES);
         int nodes = 0;
         for (int size : sizes) {
             if (size < 1 || size > SimulationBuilder.MAX_NODES - nodes) {

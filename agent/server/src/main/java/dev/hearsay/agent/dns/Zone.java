@@ -7,11 +7,11 @@ import dev.hearsay.agent.dns.ResourceRecord.Soa;
 import dev.hearsay.agent.dns.ResourceRecord.Srv;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -185,11 +185,7 @@ final class Zone {
                 || !HEX_ADDRESS.matcher(subject.name()).matches()) {
             return null;
         }
-        try {
-            return InetAddress.getByAddress(HexFormat.of().parseHex(subject.name()));
-        } catch (UnknownHostException e) {
-            throw new AssertionError("4 or 16 bytes are an address", e);
-        }
+        return Endpoints.toIp(HexFormat.of().parseHex(subject.name()));
     }
 
     private Answer select(Question question, List<ResourceRecord> records) {

@@ -1,6 +1,7 @@
 package dev.hearsay.net.host;
 
 import dev.hearsay.net.host.LocalAddress.Link;
+import dev.hearsay.node.runtime.Endpoints;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -126,10 +127,6 @@ public record AddressChoice(@Nullable LocalAddress chosen, String reason, List<L
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = (byte) octets[i];
         }
-        try {
-            return InetAddress.getByAddress(bytes);
-        } catch (java.net.UnknownHostException e) {
-            throw new IllegalStateException("4 or 16 bytes are an address", e);
-        }
+        return Endpoints.toIp(bytes);
     }
 }

@@ -12,10 +12,15 @@ public final class Endpoints {
 
     /** Returns the JVM's form, without a look-up. An IPv4-mapped address becomes plain IPv4. */
     public static InetSocketAddress toSocket(Address address) {
+        return new InetSocketAddress(toIp(address.ip()), address.port());
+    }
+
+    /** Returns the IP address of 4 or 16 bytes, without a look-up. An IPv4-mapped address becomes plain IPv4. */
+    public static InetAddress toIp(byte[] bytes) {
         try {
-            return new InetSocketAddress(InetAddress.getByAddress(address.ip()), address.port());
+            return InetAddress.getByAddress(bytes);
         } catch (UnknownHostException e) {
-            throw new IllegalStateException("an Address has 4 or 16 bytes", e);
+            throw new IllegalStateException("an address has 4 or 16 bytes", e);
         }
     }
 

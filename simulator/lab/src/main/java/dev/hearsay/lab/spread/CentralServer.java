@@ -73,7 +73,7 @@ public final class CentralServer extends SpreadRun {
         public Settings {
             Bounds.range("nodes", nodes, 2, EntrySpread.MAX_NODES);
             Bounds.range("bytes", bytes, 0, EntrySpread.MAX_ENTRY_BYTES);
-            share(loss);
+            Bounds.share("loss", loss);
             above("uplink", uplink);
             above("timeout", timeout);
         }

@@ -1,5 +1,6 @@
 package dev.hearsay.lab.spread;
 
+import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Prng;
 import dev.hearsay.lab.spread.SpreadListener.ProcessState;
 import dev.hearsay.lab.spread.SpreadListener.Standing;
@@ -317,16 +318,10 @@ public abstract class SpreadRun {
      * @throws IllegalArgumentException if it is not 0 to 1
      */
     public final void loss(double share) {
-        share(share);
+        Bounds.share("loss", share);
         note("loss");
         hash.add((int) (share * 0x1p30));
         links.loss(share);
-    }
-
-    static void share(double loss) {
-        if (!(loss >= 0 && loss <= 1)) {
-            throw new IllegalArgumentException("loss " + loss + " is out of range: must be 0 to 1");
-        }
     }
 
     private void note(String what, int... some) {
