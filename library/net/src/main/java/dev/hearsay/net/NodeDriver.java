@@ -156,11 +156,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public synchronized void wire(UnaryOperator<WireConfig> change) {
-        WireConfig next = change.apply(wire);
-        if (next.serf() != wire.serf()) {
-            throw new IllegalArgumentException("serf is " + wire.serf() + ": must stay so while the node runs");
-        }
-        wire = next;
+        wire = NodeLoop.changed(wire, change);
     }
 
     @Override

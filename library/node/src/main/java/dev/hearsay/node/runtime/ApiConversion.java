@@ -68,6 +68,16 @@ public final class ApiConversion {
         };
     }
 
+    /** Returns Serf's number for a member's status. */
+    public static int serfNumber(ClusterMember.Status status) {
+        return switch (status) {
+            case ALIVE, SUSPECT -> 1;
+            case LEAVING -> 2;
+            case LEFT -> 3;
+            case FAILED -> 4;
+        };
+    }
+
     private static Kind kind(Event.MemberEvent event) {
         if (event instanceof Event.MemberJoined) {
             return Kind.JOINED;

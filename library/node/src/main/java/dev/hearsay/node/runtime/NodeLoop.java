@@ -96,4 +96,13 @@ public interface NodeLoop {
      * @throws IllegalArgumentException if the change turns Serf's layer on or off
      */
     void wire(UnaryOperator<WireConfig> change);
+
+    /** Applies and checks a change, for a driver's {@link #wire(UnaryOperator)}. */
+    static WireConfig changed(WireConfig wire, UnaryOperator<WireConfig> change) {
+        WireConfig next = change.apply(wire);
+        if (next.serf() != wire.serf()) {
+            throw new IllegalArgumentException("serf is " + wire.serf() + ": must stay so while the node runs");
+        }
+        return next;
+    }
 }

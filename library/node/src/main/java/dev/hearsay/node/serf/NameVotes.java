@@ -89,16 +89,10 @@ final class NameVotes {
 
     private static ConflictMessages.Holder holder(Member member) {
         return new ConflictMessages.Holder(
-                member.name(), member.address(), ApiConversion.tags(member), status(member), member.versions());
-    }
-
-    /** Returns Serf's number for the member's status. */
-    private static int status(Member member) {
-        return switch (ApiConversion.status(member)) {
-            case ALIVE, SUSPECT -> 1;
-            case LEAVING -> 2;
-            case LEFT -> 3;
-            case FAILED -> 4;
-        };
+                member.name(),
+                member.address(),
+                ApiConversion.tags(member),
+                ApiConversion.serfNumber(ApiConversion.status(member)),
+                member.versions());
     }
 }

@@ -182,11 +182,7 @@ final class VirtualLoop implements NodeLoop {
 
     @Override
     public void wire(UnaryOperator<WireConfig> change) {
-        WireConfig next = change.apply(wire);
-        if (next.serf() != wire.serf()) {
-            throw new IllegalArgumentException("serf is " + wire.serf() + ": must stay so while the node runs");
-        }
-        wire = next;
+        wire = NodeLoop.changed(wire, change);
     }
 
     private void publishSnapshot() {

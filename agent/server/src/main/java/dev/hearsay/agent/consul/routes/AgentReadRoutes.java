@@ -16,6 +16,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.text.HostPort;
 import java.util.Comparator;
 import java.util.List;
@@ -109,12 +110,7 @@ public final class AgentReadRoutes {
     }
 
     private AgentMember member(ClusterMember member) {
-        int serfStatus = switch (member.status()) {
-            case ALIVE, SUSPECT -> 1;
-            case LEAVING -> 2;
-            case LEFT -> 3;
-            case FAILED -> 4;
-        };
+        int serfStatus = ApiConversion.serfNumber(member.status());
         HostPort address = HostPort.of(member.address());
         var versions = member.versions();
         // The columns of "consul members". A member's own tags come first.

@@ -119,8 +119,6 @@ final class AssistantRoutes {
             throw new Problem(
                     409, "state_off", "this needs shared state, which the agent's -state=false turns off", null);
         }
-        if (!agent.hasCatalog()) {
-            throw new Problem(503, "unavailable", "the agent is still joining: try again", null).retryAfter(1);
-        }
+        JoinCheck.require(agent);
     }
 }

@@ -40,7 +40,7 @@ public final class JoinCheck {
         }
     }
 
-    private static void require(RunningAgent agent) throws Problem {
+    static void require(RunningAgent agent) throws Problem {
         if (!agent.hasCatalog()) {
             throw new Problem(503, "unavailable", "the agent is still joining: try again", null).retryAfter(1);
         }
