@@ -1,7 +1,7 @@
 package dev.hearsay.agent;
 
+import static dev.hearsay.agent.lean.GoJson.object;
 import static dev.hearsay.agent.lean.JsonValues.fields;
-import static dev.hearsay.agent.lean.JsonValues.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.HearsayException;

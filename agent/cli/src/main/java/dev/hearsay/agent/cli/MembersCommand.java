@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import static dev.hearsay.agent.lean.GoJson.object;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -138,11 +140,7 @@ final class MembersCommand extends ClientCommand {
             each.put("port", m.port());
             each.put("tags", m.tags());
             each.put("status", m.status());
-            Map<String, Object> protocol = new LinkedHashMap<>();
-            protocol.put("max", m.delegateMax());
-            protocol.put("min", m.delegateMin());
-            protocol.put("version", m.delegate());
-            each.put("protocol", protocol);
+            each.put("protocol", object("max", m.delegateMax(), "min", m.delegateMin(), "version", m.delegate()));
             if (detailedFlag) {
                 // Serf's JSON is the same with and without -detailed. Ours has more fields with it.
                 each.put("capabilities", m.capabilities());
@@ -153,9 +151,7 @@ final class MembersCommand extends ClientCommand {
             }
             list.add(each);
         }
-        Map<String, Object> all = new LinkedHashMap<>();
         // Serf prints null, not an empty list; scripts know it.
-        all.put("members", list.isEmpty() ? GoJson.NULL : list);
-        return all;
+        return object("members", list.isEmpty() ? GoJson.NULL : list);
     }
 }

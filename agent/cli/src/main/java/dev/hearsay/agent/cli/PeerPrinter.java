@@ -1,6 +1,6 @@
 package dev.hearsay.agent.cli;
 
-import static dev.hearsay.agent.lean.JsonValues.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.agent.lean.GoJson;

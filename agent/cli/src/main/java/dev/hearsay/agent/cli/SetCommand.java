@@ -1,6 +1,6 @@
 package dev.hearsay.agent.cli;
 
-import static dev.hearsay.agent.http.json.Schemas.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;

@@ -151,7 +151,7 @@ record TaskPrinter(PrintStream out, boolean json) {
 
     private void print(Line line) {
         if (json) {
-            out.println(GoJson.line(JsonValues.object(
+            out.println(GoJson.line(GoJson.object(
                     "at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
                     "kind", line.kind,
                     "name", line.name,

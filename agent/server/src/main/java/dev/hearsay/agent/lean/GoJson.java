@@ -3,7 +3,9 @@ package dev.hearsay.agent.lean;
 import dev.hearsay.agent.PlainText;
 import java.util.Collection;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Prints maps, lists, texts and numbers as indented JSON, byte for byte as Go's {@code MarshalIndent} does. Output only, a
@@ -20,6 +22,18 @@ public final class GoJson {
         StringBuilder out = new StringBuilder();
         write(out, value, "\n");
         return out.toString();
+    }
+
+    /** Builds an ordered, mutable object from alternating names and values. It leaves out names whose value is null. */
+    public static Map<String, Object> object(@Nullable Object... namesAndValues) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            Object value = namesAndValues[i + 1];
+            if (value != null) {
+                object.put(String.valueOf(namesAndValues[i]), value);
+            }
+        }
+        return object;
     }
 
     /** Returns the map as one line of JSON. */

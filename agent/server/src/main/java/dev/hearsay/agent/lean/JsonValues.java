@@ -119,18 +119,6 @@ public final class JsonValues {
         }
     }
 
-    /** Builds an ordered, mutable object from alternating names and values. It leaves out names whose value is null. */
-    public static Map<String, Object> object(@Nullable Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            Object value = namesAndValues[i + 1];
-            if (value != null) {
-                object.put(String.valueOf(namesAndValues[i]), value);
-            }
-        }
-        return object;
-    }
-
     /** Returns the fields of an object; none if the value is something else. */
     public static Map<?, ?> fields(@Nullable Object value) {
         return value instanceof Map<?, ?> map ? map : Map.of();

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.mcp;
 
+import static dev.hearsay.agent.lean.GoJson.object;
 import static dev.hearsay.agent.lean.JsonValues.fields;
-import static dev.hearsay.agent.lean.JsonValues.object;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.hearsay.agent.Version;

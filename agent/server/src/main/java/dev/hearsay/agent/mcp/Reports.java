@@ -1,6 +1,6 @@
 package dev.hearsay.agent.mcp;
 
-import static dev.hearsay.agent.lean.JsonValues.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;

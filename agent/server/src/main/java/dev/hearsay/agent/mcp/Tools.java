@@ -1,6 +1,6 @@
 package dev.hearsay.agent.mcp;
 
-import static dev.hearsay.agent.lean.JsonValues.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 

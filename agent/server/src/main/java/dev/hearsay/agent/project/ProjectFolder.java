@@ -1,7 +1,7 @@
 package dev.hearsay.agent.project;
 
+import static dev.hearsay.agent.lean.GoJson.object;
 import static dev.hearsay.agent.lean.JsonValues.fields;
-import static dev.hearsay.agent.lean.JsonValues.object;
 
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.lean.JsonValues;

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.tasks;
 
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.lean.JsonValues;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ public record Item(String by, long at, String text, List<String> after, int agre
     private static final int VERSION = 1;
 
     byte[] encode() {
-        return JsonValues.write(JsonValues.object(
+        return JsonValues.write(GoJson.object(
                 "v", VERSION,
                 "by", by,
                 "at", at,

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.mcp;
 
-import static dev.hearsay.agent.lean.JsonValues.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

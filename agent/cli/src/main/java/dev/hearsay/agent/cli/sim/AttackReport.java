@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
+import static dev.hearsay.agent.lean.GoJson.object;
+
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.gossipsub.sim.Attack;
 import dev.hearsay.gossipsub.sim.AttackRun;
@@ -7,7 +9,6 @@ import dev.hearsay.gossipsub.sim.Defense;
 import dev.hearsay.gossipsub.sim.Deliveries;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,29 +76,27 @@ record AttackReport(Attack attack, int honestPeers, int seconds, long seed) {
     }
 
     private Map<String, Object> document(List<Map<String, Object>> runs, String problem) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("scenario", attack.scenario());
-        fields.put("honest_peers", honestPeers);
-        fields.put("sybils", AttackRun.SYBILS_PER_HONEST_PEER * honestPeers);
-        fields.put("seconds", seconds);
-        fields.put("seed", seed);
-        fields.put("runs", runs);
-        fields.put("passed", problem.isEmpty());
-        fields.put("problem", problem);
-        return fields;
+        return object(
+                "scenario", attack.scenario(),
+                "honest_peers", honestPeers,
+                "sybils", AttackRun.SYBILS_PER_HONEST_PEER * honestPeers,
+                "seconds", seconds,
+                "seed", seed,
+                "runs", runs,
+                "passed", problem.isEmpty(),
+                "problem", problem);
     }
 
     private static Map<String, Object> fields(Defense defense, AttackRun run) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("defense", defense.name().toLowerCase(Locale.ROOT));
-        fields.put("due", run.deliveries().due());
-        fields.put("lost", run.deliveries().lost());
-        fields.put("median_ms", run.deliveries().delayMillis(0.5));
-        fields.put("p99_ms", run.deliveries().delayMillis(0.99));
-        fields.put("slowest_ms", run.deliveries().delayMillis(1));
-        fields.put("sybil_share", run.sybilShare());
-        fields.put("honest_graylisted", run.honestGraylisted());
-        fields.put("trace_hash", Long.toHexString(run.traceHash()));
-        return fields;
+        return object(
+                "defense", defense.name().toLowerCase(Locale.ROOT),
+                "due", run.deliveries().due(),
+                "lost", run.deliveries().lost(),
+                "median_ms", run.deliveries().delayMillis(0.5),
+                "p99_ms", run.deliveries().delayMillis(0.99),
+                "slowest_ms", run.deliveries().delayMillis(1),
+                "sybil_share", run.sybilShare(),
+                "honest_graylisted", run.honestGraylisted(),
+                "trace_hash", Long.toHexString(run.traceHash()));
     }
 }

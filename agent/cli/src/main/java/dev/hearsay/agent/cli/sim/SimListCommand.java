@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
+import static dev.hearsay.agent.lean.GoJson.object;
+
 import dev.hearsay.agent.cli.Columns;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
@@ -11,7 +13,6 @@ import dev.hearsay.gossipsub.sim.AttackRun;
 import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -71,12 +72,11 @@ final class SimListCommand extends SimTask {
     }
 
     private static Map<String, Object> fields(Entry scenario) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", scenario.name());
-        fields.put("members", scenario.members());
-        fields.put("seconds", scenario.duration().toSeconds());
-        fields.put("about", scenario.about());
-        return fields;
+        return object(
+                "name", scenario.name(),
+                "members", scenario.members(),
+                "seconds", scenario.duration().toSeconds(),
+                "about", scenario.about());
     }
 
     private void print(Entry scenario, int width) {

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
+import static dev.hearsay.agent.lean.GoJson.object;
+
 import dev.hearsay.agent.cli.Columns;
 import dev.hearsay.agent.cli.FlagValues;
 import dev.hearsay.agent.cli.UsageException;
@@ -7,7 +9,6 @@ import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.experiment.run.Metric;
 import java.io.PrintStream;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,11 +56,10 @@ final class SimMetricsCommand extends SimTask {
     }
 
     private static Map<String, Object> fields(Metric metric) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("name", metric.name());
-        fields.put("unit", metric.unit().sign());
-        fields.put("better", better(metric));
-        fields.put("meaning", metric.meaning());
-        return fields;
+        return object(
+                "name", metric.name(),
+                "unit", metric.unit().sign(),
+                "better", better(metric),
+                "meaning", metric.meaning());
     }
 }

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.http.json;
 
+import static dev.hearsay.agent.lean.GoJson.object;
+
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -76,14 +78,5 @@ public final class Schemas {
             }
         }
         return object("type", "object", "properties", properties, "required", required, "additionalProperties", false);
-    }
-
-    /** Builds an ordered JSON object from alternating names and values. */
-    public static Map<String, Object> object(Object... namesAndValues) {
-        Map<String, Object> object = new LinkedHashMap<>();
-        for (int i = 0; i < namesAndValues.length; i += 2) {
-            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
-        }
-        return object;
     }
 }

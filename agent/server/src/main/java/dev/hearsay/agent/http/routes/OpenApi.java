@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
-import static dev.hearsay.agent.http.json.Schemas.object;
+import static dev.hearsay.agent.lean.GoJson.object;
 import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.Version;
