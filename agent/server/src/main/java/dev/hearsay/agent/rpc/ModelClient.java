@@ -20,10 +20,7 @@ public final class ModelClient {
 
     /** Writes a member's model to the stream, and returns its length. An empty member stands for the agent's own. */
     public long fetch(String name, String member, OutputStream to) throws IOException, RpcException {
-        RpcMap part = agent.call(RpcCommand.MODELS_FETCH, map("Name", name, "Member", member));
-        for (; part.flag("More"); part = agent.next()) {
-            to.write(part.bytes("Data"));
-        }
-        return part.number("Bytes");
+        return agent.download(RpcCommand.MODELS_FETCH, map("Name", name, "Member", member), to)
+                .number("Bytes");
     }
 }

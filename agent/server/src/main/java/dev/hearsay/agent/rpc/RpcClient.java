@@ -6,6 +6,7 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.core.coordinate.Coordinate;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayDeque;
@@ -243,6 +244,16 @@ public final class RpcClient implements AutoCloseable {
         }
         refuseError(required());
         return required();
+    }
+
+    /** Writes the data of a reply that comes in parts to the stream. Returns the last part, which has the totals. */
+    RpcMap download(RpcCommand command, Map<String, @Nullable Object> body, OutputStream to)
+            throws IOException, RpcException {
+        RpcMap part = call(command, body);
+        for (; part.flag("More"); part = next()) {
+            to.write(part.bytes("Data"));
+        }
+        return part;
     }
 
     /** Returns a client for shared state. Serf's agents hang up on its commands. */

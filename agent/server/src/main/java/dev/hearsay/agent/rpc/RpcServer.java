@@ -184,7 +184,7 @@ public final class RpcServer implements AutoCloseable {
         });
     }
 
-    private static String peer(Socket socket) {
+    static String peer(Socket socket) {
         return new HostPort(HostPort.text(socket.getInetAddress()), socket.getPort()).toString();
     }
 }

@@ -4,7 +4,6 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
-import dev.hearsay.node.text.HostPort;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -62,10 +61,10 @@ final class RpcSession {
             }
         } catch (RpcDecoder.MalformedException e) {
             context.figures().malformed.incrementAndGet();
-            LOG.warn("Closed client {}: malformed request: {}", peer(), e.getMessage());
+            LOG.warn("Closed client {}: malformed request: {}", RpcServer.peer(socket), e.getMessage());
             sayMalformed(e);
         } catch (IOException e) {
-            LOG.debug("Client {} is gone: {}", peer(), e.getMessage());
+            LOG.debug("Client {} is gone: {}", RpcServer.peer(socket), e.getMessage());
         } finally {
             subscriptions.close();
             if (lock != null) {
@@ -84,10 +83,6 @@ final class RpcSession {
         }
     }
 
-    private HostPort peer() {
-        return new HostPort(HostPort.text(socket.getInetAddress()), socket.getPort());
-    }
-
     /** Carries out one request; returns whether the connection goes on. */
     private boolean serve(RpcMap header, RpcDecoder decoder) throws IOException {
         context.figures().requests.incrementAndGet();
@@ -99,7 +94,7 @@ final class RpcSession {
             return false;
         }
         if (command == null) {
-            LOG.warn("Closed client {}: unsupported command '{}'", peer(), name);
+            LOG.warn("Closed client {}: unsupported command '{}'", RpcServer.peer(socket), name);
             reply(seq, "Unsupported command", null);
             return false;
         }

@@ -143,11 +143,7 @@ public final class StateClient {
 
     /** Writes a backup of the agent's state to the stream, and returns the number of its entries. */
     public long export(OutputStream to) throws IOException, RpcException {
-        RpcMap part = agent.call(RpcCommand.STATE_EXPORT, map());
-        for (; part.flag("More"); part = agent.next()) {
-            to.write(part.bytes("Data"));
-        }
-        return part.number("Entries");
+        return agent.download(RpcCommand.STATE_EXPORT, map(), to).number("Entries");
     }
 
     /**
