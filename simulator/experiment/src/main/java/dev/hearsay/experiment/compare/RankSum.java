@@ -1,7 +1,7 @@
 package dev.hearsay.experiment.compare;
 
 import java.util.Arrays;
-import org.hipparchus.distribution.continuous.NormalDistribution;
+import java.util.stream.IntStream;
 import org.hipparchus.util.CombinatoricsUtils;
 
 /**
@@ -78,13 +78,9 @@ final class RankSum {
         int all = before + after;
         if (all > MAX_EXACT) {
             double deviation = Math.sqrt((double) before * after * (all + 1.0) / 12);
-            double z = new NormalDistribution(0, 1).inverseCumulativeProbability(1 - Judgement.TAIL);
-            return (long) Math.floor((double) before * after / 2 - z * deviation - 0.5);
+            return SignedRank.normalBelow((double) before * after / 2, deviation);
         }
-        int[] ranks = new int[all];
-        for (int i = 0; i < all; i++) {
-            ranks[i] = i + 1;
-        }
+        int[] ranks = IntStream.rangeClosed(1, all).toArray();
         int least = after * (after + 1) / 2;
         int below = SignedRank.below(SubsetSums.choices(ranks, after));
         return below < least ? -1 : below - least;

@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.compare;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.hipparchus.distribution.continuous.NormalDistribution;
 import org.hipparchus.stat.ranking.NaNStrategy;
 import org.hipparchus.stat.ranking.NaturalRanking;
@@ -79,13 +80,9 @@ final class SignedRank {
         if (pairs > MAX_EXACT) {
             double mean = pairs * (pairs + 1.0) / 4;
             double deviation = Math.sqrt(pairs * (pairs + 1.0) * (2.0 * pairs + 1) / 24);
-            double z = new NormalDistribution(0, 1).inverseCumulativeProbability(1 - Judgement.TAIL);
-            return (long) Math.floor(mean - z * deviation - 0.5);
+            return normalBelow(mean, deviation);
         }
-        int[] ranks = new int[pairs];
-        for (int i = 0; i < pairs; i++) {
-            ranks[i] = i + 1;
-        }
+        int[] ranks = IntStream.rangeClosed(1, pairs).toArray();
         return below(SubsetSums.coins(ranks));
     }
 
@@ -96,5 +93,11 @@ final class SignedRank {
             sum++;
         }
         return sum;
+    }
+
+    /** Approximates {@link #below} for sums that are normally distributed. */
+    static long normalBelow(double mean, double deviation) {
+        double z = new NormalDistribution(0, 1).inverseCumulativeProbability(1 - Judgement.TAIL);
+        return (long) Math.floor(mean - z * deviation - 0.5);
     }
 }
