@@ -43,3 +43,10 @@ export function svg(name, attributes, ...children) {
   element.append(...children);
   return element;
 }
+
+/** Sets the text of an element if it differs: an assignment, even of the same text, costs a new layout. */
+export function setText(element, text) {
+  if (element.textContent !== text) {
+    element.textContent = text;
+  }
+}

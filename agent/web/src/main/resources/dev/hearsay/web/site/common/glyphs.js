@@ -115,13 +115,13 @@ const PATHS = {
     context.fill();
   },
   diamond(context, x, y, r) {
-    polygon(context, x, y, r * 1.1);
+    diamond(context, x, y, r * 1.1);
     context.fill();
   },
   /** Runs, but is held failed: a ring with a cross. */
   doomed(context, x, y, r) {
     context.arc(x, y, r * 0.9, 0, 7);
-    crossing(context, x, y, r * 0.45);
+    cross(context, x, y, r * 0.45);
     context.stroke();
   },
   paused(context, x, y, r) {
@@ -130,7 +130,7 @@ const PATHS = {
     context.fill();
   },
   down(context, x, y, r) {
-    crossing(context, x, y, r * 0.75);
+    cross(context, x, y, r * 0.75);
     context.lineWidth = Math.max(1.5, r / 2.5);
     context.stroke();
   },
@@ -146,14 +146,16 @@ const PATHS = {
   },
 };
 
-function crossing(context, x, y, r) {
+/** Adds a diagonal cross to the path. */
+export function cross(context, x, y, r) {
   context.moveTo(x - r, y - r);
   context.lineTo(x + r, y + r);
   context.moveTo(x + r, y - r);
   context.lineTo(x - r, y + r);
 }
 
-function polygon(context, x, y, r) {
+/** Adds a diamond to the path. */
+export function diamond(context, x, y, r) {
   context.moveTo(x, y - r);
   context.lineTo(x + r, y);
   context.lineTo(x, y + r);
@@ -208,7 +210,7 @@ export function addMark(context, mark, x, y, size, dx, dy) {
       context.lineTo(x + dy * size * 1.6, y - dx * size * 1.6);
       break;
     case "cross":
-      crossing(context, x, y, size);
+      cross(context, x, y, size);
       break;
     default:
       context.moveTo(x - dx * size * 5, y - dy * size * 5);

@@ -1,7 +1,6 @@
 /** Plots over time, drawn with D3 as SVG. A legend beside each says in words what is drawn, now or where the reader points. */
-import { el } from "./common/dom.js";
+import { el, setText } from "./common/dom.js";
 import { clock } from "./format.js";
-import { setText } from "./views/table.js";
 
 const HEIGHT = 132;
 const LEFT = 58;

@@ -1,5 +1,6 @@
 /** How a status looks: a shape and a colour, the same on canvas and in the text, so that neither has to be told from the other alone. */
-const SVG = "http://www.w3.org/2000/svg";
+import { svg } from "./common/dom.js";
+import { cross, diamond } from "./common/glyphs.js";
 
 /** By status: the custom property of its colour, and whether its shape is filled. */
 export const LOOKS = {
@@ -53,15 +54,9 @@ const LIKE = { passing: "alive", warning: "suspect", critical: "failed" };
 /** A small picture of a status for beside its name; screen readers have the name. */
 export function statusIcon(name) {
   const status = LIKE[name] ?? name;
-  const svg = document.createElementNS(SVG, "svg");
-  svg.setAttribute("viewBox", "-8 -8 16 16");
-  svg.setAttribute("class", "status-icon");
-  svg.setAttribute("aria-hidden", "true");
-  const path = document.createElementNS(SVG, "path");
-  path.setAttribute("d", SHAPES[status] ?? SHAPES.left);
-  path.setAttribute("class", lookOf(status).filled ? `filled ${status}` : `drawn ${Object.hasOwn(LOOKS, status) ? status : "left"}`);
-  svg.append(path);
-  return svg;
+  const look = lookOf(status).filled ? `filled ${status}` : `drawn ${Object.hasOwn(LOOKS, status) ? status : "left"}`;
+  const path = svg("path", { d: SHAPES[status] ?? SHAPES.left, class: look });
+  return svg("svg", { viewBox: "-8 -8 16 16", class: "status-icon", "aria-hidden": "true" }, path);
 }
 
 /* The same outlines at radius 5.5, as SVG writes them. */
@@ -73,18 +68,3 @@ const SHAPES = {
   leaving: `${RING}M1.6 0A1.6 1.6 0 1 1 -1.6 0A1.6 1.6 0 1 1 1.6 0`,
   left: "M5.25 1.63A5.5 5.5 0 0 1 1.63 5.25M-1.63 5.25A5.5 5.5 0 0 1 -5.25 1.63M-5.25 -1.63A5.5 5.5 0 0 1 -1.63 -5.25M1.63 -5.25A5.5 5.5 0 0 1 5.25 -1.63",
 };
-
-function diamond(path, x, y, radius) {
-  path.moveTo(x, y - radius);
-  path.lineTo(x + radius, y);
-  path.lineTo(x, y + radius);
-  path.lineTo(x - radius, y);
-  path.closePath();
-}
-
-function cross(path, x, y, radius) {
-  path.moveTo(x - radius, y - radius);
-  path.lineTo(x + radius, y + radius);
-  path.moveTo(x + radius, y - radius);
-  path.lineTo(x - radius, y + radius);
-}

@@ -1,10 +1,9 @@
 /** The line under the bar: whether what the page shows is of now, and if not, of when. Its room is always there. */
-import { byId, el } from "./common/dom.js";
+import { byId, el, setText } from "./common/dom.js";
 import { clock } from "./format.js";
 import { memberHash } from "./router.js";
 import { shown, visible } from "./text.js";
 import { ownName } from "./store.js";
-import { setText } from "./views/table.js";
 
 /** Keeps the line, the title and the look of the whole page; title gives what the present page is called. */
 export function connectionStrip(app, title) {

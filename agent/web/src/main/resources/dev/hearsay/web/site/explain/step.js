@@ -5,6 +5,7 @@
  * describes the moment shown. Texts are in text.en.js and text.ru.js, with the same keys in the same order. Browser
  * tests rely on data-state, data-role, data-figure and data-control. A step that the lab cannot run brings its own `show`.
  */
+import { setText } from "../common/dom.js";
 import { frame } from "./frame.js";
 import { number, text } from "./language.js";
 import { Show } from "./show.js";
@@ -138,9 +139,7 @@ export class Step {
 
   /** Puts a sentence into the status line; it is spoken as soon as one may be. */
   say(sentence) {
-    if (this.parts.status.textContent !== sentence) {
-      this.parts.status.textContent = sentence;
-    }
+    setText(this.parts.status, sentence);
     if (this.#timer === 0) {
       const wait = Math.max(0, this.#said + STATUS_EVERY - performance.now());
       this.#timer = setTimeout(() => this.#speak(), wait);
@@ -156,9 +155,7 @@ export class Step {
     this.#timer = 0;
     this.#said = performance.now();
     const sentence = this.parts.status.textContent;
-    if (this.parts.spoken.textContent !== sentence) {
-      this.parts.spoken.textContent = sentence;
-    }
+    setText(this.parts.spoken, sentence);
     if (this.show.playback && this.state !== "failed") {
       this.#showTrace();
     }
@@ -182,10 +179,7 @@ export class Step {
     const { figures, status, over } = this.#scene.tell(this.show);
     for (const [name, value] of Object.entries(figures)) {
       const shown = typeof value === "number" ? number(value) : value;
-      const cell = this.parts.figures.get(name);
-      if (cell.textContent !== shown) {
-        cell.textContent = shown;
-      }
+      setText(this.parts.figures.get(name), shown);
     }
     if (this.state !== "waiting" && status !== this.parts.status.textContent) {
       this.say(status);

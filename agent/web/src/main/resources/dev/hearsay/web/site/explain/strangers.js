@@ -1,5 +1,5 @@
 /** Step 7: GossipSub. A block crosses a mesh of strangers, a forger is cut out, and the next block arrives all the same. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { button } from "./controls.js";
 import { number, text } from "./language.js";
 import { MESH_MARKS } from "./mesh-picture.js";
@@ -37,9 +37,7 @@ export const strangers = {
   tell({ playback }) {
     const opinion = playback.opinions.get(playback.witness);
     const summary = opinion?.summary ?? "–";
-    if (quote.textContent !== summary) {
-      quote.textContent = summary;
-    }
+    setText(quote, summary);
     const informed = playback.holders.size;
     const score = opinion ? number(opinion.score).replace("-", "−") : "–";
     return {

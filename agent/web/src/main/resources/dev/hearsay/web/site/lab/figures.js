@@ -1,5 +1,5 @@
 /** Figures of the runs, and the line that says in words what is to be seen. */
-import { byId, el } from "../common/dom.js";
+import { byId, el, setText } from "../common/dom.js";
 import { bytes, nodes, number, time } from "./words.js";
 
 /** Wall-clock time between two changes of the line, ms: a screen reader reads each. */
@@ -21,11 +21,7 @@ export class Figures {
     this.#table();
     if (settled || wall - this.#said > SAY_EACH) {
       this.#said = wall;
-      const text = this.#inWords();
-      const status = byId("status");
-      if (status.textContent !== text) {
-        status.textContent = text;
-      }
+      setText(byId("status"), this.#inWords());
     }
   }
 

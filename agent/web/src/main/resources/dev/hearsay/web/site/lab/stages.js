@@ -1,5 +1,5 @@
 /** The pictures of A and B: made anew for new runs, drawn for each frame, touched by pointers. */
-import { byId, el } from "../common/dom.js";
+import { byId, el, svg } from "../common/dom.js";
 import { Stage } from "../common/stage.js";
 import { nameOf } from "./settings.js";
 import { number } from "./words.js";
@@ -7,7 +7,6 @@ import { number } from "./words.js";
 /** Pixels that a pointer moves before it draws a line rather than chooses a node. */
 const DRAG_LEAST = 12;
 
-const SVG = "http://www.w3.org/2000/svg";
 
 export class Stages {
   #session;
@@ -67,11 +66,8 @@ export class Stages {
     const side = "ab"[i];
     const canvas = el("canvas", { id: `stage-${side}`, role: "img", "aria-label": "Nodes and packets; the line below describes them",
       "aria-describedby": "status" });
-    const line = document.createElementNS(SVG, "line");
-    const overlay = document.createElementNS(SVG, "svg");
-    overlay.setAttribute("class", "cut-line");
-    overlay.setAttribute("aria-hidden", "true");
-    overlay.append(line);
+    const line = svg("line", {});
+    const overlay = svg("svg", { class: "cut-line", "aria-hidden": "true" }, line);
     const which = this.#session.settings.length === 2 ? `${side.toUpperCase()}: ` : "";
     const caption = `${which}${nameOf(settings.protocol)}, ${number(settings.n)} nodes`;
     const figure = el("figure", { "data-side": side }, el("div", { class: "picture" }, canvas, overlay), el("figcaption", {}, caption));

@@ -1,5 +1,5 @@
 /** Play, pause, steps, speed and the timeline. */
-import { byId, el } from "../common/dom.js";
+import { byId, el, setText } from "../common/dom.js";
 import { LONGEST } from "../common/player.js";
 import { time } from "./words.js";
 
@@ -89,10 +89,7 @@ export class Transport {
       timeline.value = String(now);
     }
     const label = playing || goal !== null ? "Pause" : "Play";
-    const play = byId("play");
-    if (play.textContent !== label) {
-      play.textContent = label;
-    }
+    setText(byId("play"), label);
     byId("clock").textContent = time(now);
     timeline.setAttribute("aria-valuetext", time(now));
   }

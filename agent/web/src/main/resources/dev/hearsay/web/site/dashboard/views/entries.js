@@ -1,5 +1,5 @@
 /** The entries of one collection of shared state: in pages, live, with a form that writes. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { WORDS, deleteOf, entriesOf, entriesPath, writeOf } from "../shapes.js";
 import { confirm } from "../dialog.js";
@@ -7,7 +7,6 @@ import { ownName } from "../store.js";
 import { cut, payloadText, shown, visible, visibleBlock, LONG } from "../text.js";
 import { formProblem } from "./form.js";
 import { seldom } from "./parts.js";
-import { setText } from "./table.js";
 import { writeForm } from "./write.js";
 
 /** The shortest time between two readings of the entries while changes come. */

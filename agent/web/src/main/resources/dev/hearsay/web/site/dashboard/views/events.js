@@ -1,11 +1,10 @@
 /** The stream of what happens, and a form to tell all members something. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { BOUNDS, isListed } from "../store.js";
 import { filledIn, formProblem } from "./form.js";
 import { eventLine, searchText } from "./lines.js";
 import { card, page, searchField } from "./parts.js";
-import { setText } from "./table.js";
 
 /** Most lines in the list; the page keeps BOUNDS.events, of which these are the newest that match. */
 const LINES = 200;

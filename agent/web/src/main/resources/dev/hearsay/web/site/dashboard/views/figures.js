@@ -1,12 +1,11 @@
 /** How the agent fares: local health, traffic, queues and delays over a quarter of an hour, and everything it counts. */
 import { HistogramPlot, LinePlot } from "../charts.js";
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { bytes, count, counted, duration, rate } from "../format.js";
 import { KEPT_MILLIS, columnsOf, emptyHistory, quantile, takeFigures, takeSample } from "../history.js";
 import { BOUNDS } from "../store.js";
 import { visible } from "../text.js";
 import { card, page, searchField } from "./parts.js";
-import { setText } from "./table.js";
 
 /** What plots show at least, in ms. */
 const LEAST_MILLIS = 120_000;

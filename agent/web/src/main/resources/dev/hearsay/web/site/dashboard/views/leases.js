@@ -1,12 +1,11 @@
 /** Who holds leases and claims, and whether the voters can vote. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
 import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
 import { shown, visible } from "../text.js";
 import { card, page, searchField } from "./parts.js";
 import { Pager, showRows } from "./rows.js";
-import { setText } from "./table.js";
 
 /** Leases send no events, so the page asks. */
 const LOAD_MILLIS = 1000;

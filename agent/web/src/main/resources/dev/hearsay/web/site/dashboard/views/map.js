@@ -1,5 +1,5 @@
 /** The picture of the members with what chooses it: layout, groups, pointing, selecting, and its summary in words. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { onThemeChange } from "../common/theme.js";
 import { counted, duration } from "../format.js";
 import { hullsOf } from "../ground.js";
@@ -10,7 +10,6 @@ import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
 import { STATUSES, countStatuses, ownName, roundTrip } from "../store.js";
 import { cut, shown, visible } from "../text.js";
-import { setText } from "./table.js";
 
 /** How often the summary for screen readers is written anew, in ms. */
 const SUMMARY_MILLIS = 1000;

@@ -1,6 +1,6 @@
 /** The page of one member: what it says of itself, what others say of it, and what can be done about it. */
 import { path } from "../api.js";
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { clock, count, counted, duration } from "../format.js";
 import { address } from "../order.js";
 import { hashOf } from "../router.js";
@@ -11,7 +11,6 @@ import { actionsCard } from "./actions.js";
 import { eventLine, memberLink } from "./lines.js";
 import { offeredCard } from "./offered.js";
 import { card, seldom } from "./parts.js";
-import { setText } from "./table.js";
 
 /** How many of the nearest and of the farthest members are listed. */
 const NEAREST = 5;

@@ -1,6 +1,6 @@
 /** The models that members learn together: how their scores develop, and who has judged whom. */
 import { query } from "../api.js";
-import { el, svg } from "../common/dom.js";
+import { el, setText, svg } from "../common/dom.js";
 import { bytes, count } from "../format.js";
 import { hashOf } from "../router.js";
 import { judgements, membersOf, metricsOf, scoreText } from "../scores.js";
@@ -8,7 +8,6 @@ import { shown, visible } from "../text.js";
 import { drawCurves } from "./curves.js";
 import { card, page } from "./parts.js";
 import { Pager, showRows } from "./rows.js";
-import { setText } from "./table.js";
 
 const LOAD_MILLIS = 2000;
 /** How many members are listed, plotted and shown as judged at a time. */

@@ -1,13 +1,12 @@
 /** The services on a member's page. They are read from time to time: that page has no connection to spare for another stream. */
 import { query } from "../api.js";
 import { keyOf, worstFirst } from "../catalog.js";
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
 import { visible } from "../text.js";
 import { health, instanceLink } from "./instance.js";
 import { card } from "./parts.js";
 import { showRows } from "./rows.js";
-import { setText } from "./table.js";
 
 /** Most instances that are listed. */
 const MOST = 10;

@@ -1,6 +1,6 @@
 /** Who owns which partitions, and what the latest change of members moved. */
 import { query } from "../api.js";
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { clock, count, counted } from "../format.js";
 import { Moves } from "../moves.js";
 import { shown, visible } from "../text.js";
@@ -8,7 +8,6 @@ import { card, page, searchField, seldom } from "./parts.js";
 import { placementForm, settingsOf } from "./placement.js";
 import { Ring, describePartition } from "./ring.js";
 import { Pager, showRows } from "./rows.js";
-import { setText } from "./table.js";
 
 /** The shortest time between two readings of the map. */
 const LOAD_MILLIS = 500;

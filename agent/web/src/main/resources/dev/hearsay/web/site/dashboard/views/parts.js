@@ -1,8 +1,7 @@
 /** Pieces of which the pages are made. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
 import { statusIcon } from "../status.js";
-import { setText } from "./table.js";
 
 /** A page: a section with a heading, of which `beside` stands in the same line. */
 export function page(name, title, beside, ...children) {

@@ -1,12 +1,11 @@
 /** A question to the members, and the answers as they arrive. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count, counted, duration } from "../format.js";
 import { readEvents } from "../sse.js";
 import { payloadText, shown } from "../text.js";
 import { filledIn, formProblem } from "./form.js";
 import { memberLink } from "./lines.js";
 import { card, page } from "./parts.js";
-import { setText } from "./table.js";
 
 /** Most answers, acks and silent members that are listed; of more, the number is told. */
 const MOST_LISTED = 500;

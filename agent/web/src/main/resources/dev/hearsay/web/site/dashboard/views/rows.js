@@ -1,5 +1,5 @@
 /** Long lists that change while they are read: a pager, and rows that keep their focus and selected text. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
 
 /** Shows a part of a list, says which, and has buttons for the other parts. */
@@ -38,9 +38,7 @@ export class Pager {
     const last = Math.min(items.length, first + this.#size);
     const of = items.length === total ? count(total) : `${count(items.length)} that match, of ${count(total)}`;
     const range = items.length === 0 ? `None of ${count(total)}` : `${count(first + 1)} to ${count(last)} of ${of}`;
-    if (this.#range.textContent !== range) {
-      this.#range.textContent = range;
-    }
+    setText(this.#range, range);
     this.#before.disabled = first === 0;
     this.#after.disabled = last >= items.length;
     return items.slice(first, last);

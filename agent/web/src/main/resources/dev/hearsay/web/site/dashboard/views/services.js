@@ -1,6 +1,6 @@
 /** Services on one side, their instances on the other, worst first and live. */
 import { Catalog, HEALTH, countHealth, instanceMatcher, keyOf, serviceOf, summarize } from "../catalog.js";
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { hashOf } from "../router.js";
 import { statusIcon } from "../status.js";
@@ -8,7 +8,7 @@ import { cut, shown, visible } from "../text.js";
 import { instanceRow } from "./instance.js";
 import { card, page, searchField, seldom, statusCounts } from "./parts.js";
 import { Pager, showRows } from "./rows.js";
-import { ROWS, setText } from "./table.js";
+import { ROWS } from "./table.js";
 
 /** Most services that are listed. The filter finds the others. */
 const MOST_SERVICES = 200;

@@ -1,12 +1,11 @@
 /** What all members share: collections on one side, the entries of one on the other, live. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { bytes, count, counted } from "../format.js";
 import { hashOf } from "../router.js";
 import { TYPES, WORDS } from "../shapes.js";
 import { shown, visible } from "../text.js";
 import { EntriesCard } from "./entries.js";
 import { card, page, seldom } from "./parts.js";
-import { setText } from "./table.js";
 
 /** Most collections of each type that are listed. */
 const MOST_COLLECTIONS = 500;

@@ -1,5 +1,5 @@
 /** Members as a table: sorted, filtered, in pages of rows that are filled anew rather than made anew. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { duration } from "../format.js";
 import { COLUMNS, address, sorted, tagsText } from "../order.js";
 import { memberHash } from "../router.js";
@@ -145,12 +145,5 @@ export class MemberTable {
     for (const [column, head] of this.heads) {
       head.setAttribute("aria-sort", column !== this.#sort.column ? "none" : this.#sort.down ? "descending" : "ascending");
     }
-  }
-}
-
-/** Sets the text of an element if it differs: an assignment, even of the same text, costs a new layout. */
-export function setText(element, text) {
-  if (element.textContent !== text) {
-    element.textContent = text;
   }
 }

@@ -1,12 +1,11 @@
 /** The task board of AI assistants: who does what, what is ready, and what is blocked. */
-import { el } from "../common/dom.js";
+import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { memberHash } from "../router.js";
 import { cut, shown, visible } from "../text.js";
 import { filledIn, formProblem } from "./form.js";
 import { card, page } from "./parts.js";
 import { showRows } from "./rows.js";
-import { setText } from "./table.js";
 
 /** Claims are in none of the agent's streams, so the page asks this often while it is shown. */
 const REFRESH_MILLIS = 1000;
