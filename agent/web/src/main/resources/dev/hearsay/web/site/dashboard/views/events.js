@@ -2,7 +2,7 @@
 import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { BOUNDS, isListed } from "../store.js";
-import { filledIn, formProblem } from "./form.js";
+import { filledIn, onSubmit } from "./form.js";
 import { eventLine, searchText } from "./lines.js";
 import { card, page, searchField } from "./parts.js";
 
@@ -155,18 +155,10 @@ function publishCard(app) {
     el("label", { class: "check" }, coalesce, "coalesce: handlers see only the last event of a burst"),
     el("div", { class: "row" }, submit, result),
   );
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    submit.disabled = true;
-    try {
-      filledIn("name", name);
-      const taken = await app.api.send("POST", "/v1/events", { name: name.value, payload: payload.value, coalesce: coalesce.checked });
-      formProblem(form, result, null);
-      result.textContent = `Published, with ${counted(taken.payload_bytes, "byte")}.`;
-    } catch (e) {
-      formProblem(form, result, e, { name, payload, payload_base64: payload });
-    }
-    submit.disabled = false;
+  onSubmit({ form, submit, result, fields: { name, payload, payload_base64: payload } }, async () => {
+    filledIn("name", name);
+    const taken = await app.api.send("POST", "/v1/events", { name: name.value, payload: payload.value, coalesce: coalesce.checked });
+    return `Published, with ${counted(taken.payload_bytes, "byte")}.`;
   });
   const explained = el("p", { class: "quiet" }, "All members receive it and run their handlers.");
   return card("publish-title", "Publish an event", null, explained, form);

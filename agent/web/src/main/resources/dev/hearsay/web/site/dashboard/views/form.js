@@ -34,3 +34,23 @@ export function formProblem(form, result, problem, fields = {}) {
     fields[field].focus();
   }
 }
+
+/**
+ * Sends a form when it is submitted, and shows the outcome. Its button is disabled meanwhile.
+ *
+ * @param send resolves to the text that reports success, or throws what formProblem takes
+ */
+export function onSubmit({ form, submit, result, fields }, send) {
+  form.addEventListener("submit", async (event) => {
+    event.preventDefault();
+    submit.disabled = true;
+    try {
+      const text = await send();
+      formProblem(form, result, null);
+      result.textContent = text;
+    } catch (problem) {
+      formProblem(form, result, problem, fields);
+    }
+    submit.disabled = false;
+  });
+}

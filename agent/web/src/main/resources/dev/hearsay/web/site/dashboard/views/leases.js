@@ -1,9 +1,9 @@
 /** Who holds leases and claims, and whether the voters can vote. */
 import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
-import { memberHash } from "../router.js";
 import { statusIcon } from "../status.js";
 import { shown, visible } from "../text.js";
+import { memberLink } from "./lines.js";
 import { card, page, searchField } from "./parts.js";
 import { Pager, showRows } from "./rows.js";
 
@@ -121,7 +121,7 @@ function drawHolders(list, holders, wanted, none) {
 
 function voterRow({ name, state }) {
   const [icon, meaning] = STATES[state] ?? ["suspect", ""];
-  return el("tr", { "data-key": name }, el("th", { scope: "row" }, link(name)), el("td", {}, statusIcon(icon), ` ${state} `, el("span", { class: "quiet small" }, meaning)));
+  return el("tr", { "data-key": name }, el("th", { scope: "row" }, memberLink(name)), el("td", {}, statusIcon(icon), ` ${state} `, el("span", { class: "quiet small" }, meaning)));
 }
 
 function holderRow({ name, member, token, agreed }) {
@@ -129,12 +129,8 @@ function holderRow({ name, member, token, agreed }) {
     "tr",
     { "data-key": name },
     el("th", { scope: "row" }, shown(name)),
-    el("td", {}, link(member)),
+    el("td", {}, memberLink(member)),
     el("td", { class: "number" }, el("code", {}, String(token))),
     el("td", { class: "number" }, count(agreed)),
   );
-}
-
-function link(member) {
-  return el("a", { href: memberHash(member) }, shown(member));
 }

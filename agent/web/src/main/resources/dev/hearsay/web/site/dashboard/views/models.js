@@ -6,7 +6,7 @@ import { hashOf } from "../router.js";
 import { judgements, membersOf, metricsOf, scoreText } from "../scores.js";
 import { shown, visible } from "../text.js";
 import { drawCurves } from "./curves.js";
-import { card, page } from "./parts.js";
+import { card, memberRow, memberTable, page } from "./parts.js";
 import { Pager, showRows } from "./rows.js";
 
 const LOAD_MILLIS = 2000;
@@ -62,8 +62,7 @@ function skeleton(view) {
     judged: el("thead"),
     judges: el("tbody", { id: "model-judges" }),
   };
-  const heads = ["Member", "Age", "Size", "Mean score"].map((name, i) => el("th", { scope: "col", class: i > 0 ? "number" : null }, name));
-  const members = el("table", { class: "shares", "aria-labelledby": "model-members-title" }, el("thead", {}, el("tr", {}, heads)), parts.members);
+  const members = memberTable("model-members-title", ["Age", "Size", "Mean score"], parts.members);
   const matrix = el("div", { class: "scroll", tabIndex: 0, role: "group", "aria-labelledby": "model-judges-title" }, el("table", { class: "shares" }, parts.judged, parts.judges));
   parts.matrix = card("model-judges-title", "Who has judged whom", null, matrix, el("p", { class: "quiet small" }, "A row is a judge and its data. A column is the member whose model it tested."));
   parts.content = el(
@@ -112,7 +111,7 @@ function draw(parts, view) {
   const colours = new Map(members.map(({ name }, i) => [name, `var(--c${i % COLOURS})`]));
   view.chosen = colours.has(view.chosen) ? view.chosen : null;
   parts.pager.element.hidden = all.length <= ROWS;
-  showRows(parts.members, members.map((member) => memberRow(member, colours.get(member.name), view)));
+  showRows(parts.members, members.map((member) => offerRow(member, colours.get(member.name), view)));
   const scores = model.scores.filter((score) => score.metric === metric && colours.has(score.member));
   drawCurves(parts.plot, scores, (name) => ({ colour: colours.get(name), faded: view.chosen !== null && view.chosen !== name }));
   drawMatrix(parts, judgements({ scores }, metric));
@@ -131,20 +130,9 @@ function offer(select, names, chosen) {
   }
 }
 
-function memberRow({ name, offer: own, mean }, colour, view) {
-  const dot = el("span", { class: "owner-dot" });
-  dot.style.background = colour;
-  const onclick = () => {
-    view.chosen = view.chosen === name ? null : name;
-    view.redraw();
-  };
+function offerRow({ name, offer: own, mean }, colour, view) {
   const figures = own === undefined ? ["no offer", "–"] : [count(own.age), bytes(own.bytes)];
-  return el(
-    "tr",
-    { "data-key": name },
-    el("th", { scope: "row" }, el("button", { type: "button", class: "plain", "aria-pressed": String(view.chosen === name), onclick }, dot, shown(name))),
-    [...figures, scoreText(mean)].map((text) => el("td", { class: "number" }, text)),
-  );
+  return memberRow(name, colour, [...figures, scoreText(mean)], view);
 }
 
 function drawMatrix(parts, { judges, members, value }) {

@@ -3,8 +3,8 @@ import { query } from "../api.js";
 import { el, setText } from "../common/dom.js";
 import { clock, count, counted } from "../format.js";
 import { Moves } from "../moves.js";
-import { shown, visible } from "../text.js";
-import { card, page, searchField, seldom } from "./parts.js";
+import { visible } from "../text.js";
+import { card, memberRow, memberTable, page, searchField, seldom } from "./parts.js";
 import { placementForm, settingsOf } from "./placement.js";
 import { Ring, describePartition } from "./ring.js";
 import { Pager, showRows } from "./rows.js";
@@ -97,8 +97,7 @@ function skeleton(view) {
   };
   // A shortened key would have another owner.
   parts.key.removeAttribute("maxlength");
-  const heads = ["Member", "Owns", "Share", "Holds", "Moved"].map((name, i) => el("th", { scope: "col", class: i > 0 ? "number" : null }, name));
-  const table = el("table", { class: "shares", "aria-labelledby": "shares-title" }, el("thead", {}, el("tr", {}, heads)), parts.shares);
+  const table = memberTable("shares-title", ["Owns", "Share", "Holds", "Moved"], parts.shares);
   const legend = el("p", { class: "quiet small" }, "The column Holds includes copies. Choose a member to find it on the ring.");
   parts.map = el(
     "div",
@@ -141,19 +140,8 @@ function warnings(map) {
 }
 
 function shareRow({ name, owns, holds, gained, lost }, colour, view) {
-  const dot = el("span", { class: "owner-dot" });
-  dot.style.background = colour;
-  const onclick = () => {
-    view.chosen = view.chosen === name ? null : name;
-    view.redraw();
-  };
   const moved = `${gained > 0 ? `+${count(gained)}` : ""} ${lost > 0 ? `−${count(lost)}` : ""}`.trim() || "0";
-  return el(
-    "tr",
-    { "data-key": name },
-    el("th", { scope: "row" }, el("button", { type: "button", class: "plain", "aria-pressed": String(view.chosen === name), onclick }, dot, shown(name))),
-    [count(owns), `${((100 * owns) / view.moves.map.count).toFixed(1)}%`, count(holds), moved].map((text) => el("td", { class: "number" }, text)),
-  );
+  return memberRow(name, colour, [count(owns), `${((100 * owns) / view.moves.map.count).toFixed(1)}%`, count(holds), moved], view);
 }
 
 function changeRow({ at, moved, added, removed }) {

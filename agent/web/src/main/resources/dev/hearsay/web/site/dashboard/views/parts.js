@@ -2,6 +2,7 @@
 import { el, setText } from "../common/dom.js";
 import { count } from "../format.js";
 import { statusIcon } from "../status.js";
+import { shown } from "../text.js";
 
 /** A page: a section with a heading, of which `beside` stands in the same line. */
 export function page(name, title, beside, ...children) {
@@ -85,4 +86,26 @@ export function statusCounts({ id, of, statuses }, chosen, changed) {
       }
     },
   };
+}
+
+/** A table of members with their figures; its body holds rows of memberRow. */
+export function memberTable(titleId, figures, body) {
+  const heads = ["Member", ...figures].map((name, i) => el("th", { scope: "col", class: i > 0 ? "number" : null }, name));
+  return el("table", { class: "shares", "aria-labelledby": titleId }, el("thead", {}, el("tr", {}, heads)), body);
+}
+
+/** A member with its colour and figures. Its name is a switch that makes it `view.chosen`. */
+export function memberRow(name, colour, figures, view) {
+  const dot = el("span", { class: "owner-dot" });
+  dot.style.background = colour;
+  const onclick = () => {
+    view.chosen = view.chosen === name ? null : name;
+    view.redraw();
+  };
+  return el(
+    "tr",
+    { "data-key": name },
+    el("th", { scope: "row" }, el("button", { type: "button", class: "plain", "aria-pressed": String(view.chosen === name), onclick }, dot, shown(name))),
+    figures.map((text) => el("td", { class: "number" }, text)),
+  );
 }

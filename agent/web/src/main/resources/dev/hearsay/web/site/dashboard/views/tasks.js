@@ -1,9 +1,9 @@
 /** The task board of AI assistants: who does what, what is ready, and what is blocked. */
 import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
-import { memberHash } from "../router.js";
 import { cut, shown, visible } from "../text.js";
-import { filledIn, formProblem } from "./form.js";
+import { filledIn, onSubmit } from "./form.js";
+import { memberLink } from "./lines.js";
 import { card, page } from "./parts.js";
 import { showRows } from "./rows.js";
 
@@ -82,20 +82,12 @@ function addForm(app, load) {
     el("div", { class: "row" }, after, submit),
     result,
   );
-  form.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    submit.disabled = true;
-    try {
-      filledIn("title", title);
-      const task = await app.api.send("POST", "/v1/tasks", { title: title.value, after: after.value.split(/[\s,]+/).filter((id) => id !== "") });
-      formProblem(form, result, null);
-      form.reset();
-      result.textContent = `Added ${task.id}.`;
-      load();
-    } catch (problem) {
-      formProblem(form, result, problem, { title, after });
-    }
-    submit.disabled = false;
+  onSubmit({ form, submit, result, fields: { title, after } }, async () => {
+    filledIn("title", title);
+    const task = await app.api.send("POST", "/v1/tasks", { title: title.value, after: after.value.split(/[\s,]+/).filter((id) => id !== "") });
+    form.reset();
+    load();
+    return `Added ${task.id}.`;
   });
   return form;
 }
@@ -128,7 +120,7 @@ function assistantRow({ name, client, doing }, board) {
   return el(
     "li",
     { "data-key": name },
-    el("div", { class: "row" }, el("a", { href: memberHash(name) }, shown(name)), client === "" ? null : el("span", { class: "quiet" }, shown(client)), doing === "" ? null : shown(doing, TITLE_LETTERS)),
+    el("div", { class: "row" }, memberLink(name), client === "" ? null : el("span", { class: "quiet" }, shown(client)), doing === "" ? null : shown(doing, TITLE_LETTERS)),
     el("div", { class: "tags" }, held.length === 0 ? el("span", { class: "quiet" }, "holds nothing") : tags, held.length > LIMIT ? `and ${count(held.length - LIMIT)} more` : null),
   );
 }

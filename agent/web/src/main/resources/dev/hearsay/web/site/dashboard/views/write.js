@@ -2,7 +2,7 @@
 import { el } from "../common/dom.js";
 import { count } from "../format.js";
 import { payloadText } from "../text.js";
-import { filledIn, formProblem } from "./form.js";
+import { filledIn, onSubmit } from "./form.js";
 
 const TITLES = {
   map: "Put a key",
@@ -31,21 +31,12 @@ export function writeForm(type, write) {
     [...fields.values()].flatMap(({ label, input, name }) => [el("label", { for: `write-${name}` }, label), input]),
     el("div", { class: "row" }, submit, result),
   );
-  element.addEventListener("submit", async (event) => {
-    event.preventDefault();
-    submit.disabled = true;
-    try {
-      if (fields.has("key")) {
-        filledIn(type === "set" ? "element" : "key", fields.get("key").input);
-      }
-      const answer = await write(Object.fromEntries([...fields].map(([name, { input }]) => [name, input.value])));
-      formProblem(element, result, null);
-      result.textContent =
-        answer.value === undefined ? "Written, and spreading to the other members." : `Now ${count(answer.value)} here, and spreading to the other members.`;
-    } catch (e) {
-      formProblem(element, result, e, inputsByApiName(type, fields));
+  onSubmit({ form: element, submit, result, fields: inputsByApiName(type, fields) }, async () => {
+    if (fields.has("key")) {
+      filledIn(type === "set" ? "element" : "key", fields.get("key").input);
     }
-    submit.disabled = false;
+    const answer = await write(Object.fromEntries([...fields].map(([name, { input }]) => [name, input.value])));
+    return answer.value === undefined ? "Written, and spreading to the other members." : `Now ${count(answer.value)} here, and spreading to the other members.`;
   });
   return {
     element,
