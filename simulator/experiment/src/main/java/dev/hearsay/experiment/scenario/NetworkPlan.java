@@ -43,10 +43,9 @@ public record NetworkPlan(Network base, List<Between> between) {
     /**
      * What is different from another network.
      *
-     * @param text for a person
      * @param change to that network
      */
-    public record Change(String text, UnaryOperator<Network> change) {}
+    public record Change(UnaryOperator<Network> change) {}
 
     /** Returns the zones of these members with the networks between them; empty if there are none. */
     public Optional<Zones> zones(Members members) {
@@ -96,32 +95,24 @@ public record NetworkPlan(Network base, List<Between> between) {
 
     /** Reads a section as a change of a network. Missing keys stay as they are. */
     static Change change(Section section) {
-        List<String> words = new ArrayList<>();
         UnaryOperator<Network> all = UnaryOperator.identity();
-        all = part(all, words, section, "latency", LATENCY, Network::withLatency);
-        all = part(all, words, section, "loss", Quantity.SHARE_OF, Network::withLoss);
-        all = part(all, words, section, "duplication", Quantity.SHARE_OF, Network::withDuplication);
+        all = part(all, section, "latency", LATENCY, Network::withLatency);
+        all = part(all, section, "loss", Quantity.SHARE_OF, Network::withLoss);
+        all = part(all, section, "duplication", Quantity.SHARE_OF, Network::withDuplication);
         Duration by = section.value("reorder-by", Duration.ofMillis(20), Quantity.SOME_TIME);
-        all = part(all, words, section, "reordering", Quantity.SHARE_OF, (n, share) -> n.withReordering(share, by));
-        all = part(all, words, section, "corruption", Quantity.SHARE_OF, Network::withCorruption);
-        all = part(
-                all,
-                words,
-                section,
-                "bandwidth",
-                Quantity.BYTES_PER_SECOND,
-                (n, rate) -> n.withBandwidth(Math.round(rate)));
+        all = part(all, section, "reordering", Quantity.SHARE_OF, (n, share) -> n.withReordering(share, by));
+        all = part(all, section, "corruption", Quantity.SHARE_OF, Network::withCorruption);
+        all = part(all, section, "bandwidth", Quantity.BYTES_PER_SECOND, (n, rate) -> n.withBandwidth(Math.round(rate)));
         Quantity<Long> queue = Quantity.count(1, (int) Network.MAX_QUEUE_BYTES).then(Integer::longValue);
-        all = part(all, words, section, "queue-bytes", queue, Network::withQueueBytes);
+        all = part(all, section, "queue-bytes", queue, Network::withQueueBytes);
         if (section.has("reorder-by") && !section.has("reordering")) {
             section.problem("reorder-by", "has no meaning without 'reordering', the share of packets that it concerns");
         }
-        return new Change(String.join(", ", words), all);
+        return new Change(all);
     }
 
     private static <T> UnaryOperator<Network> part(
             UnaryOperator<Network> before,
-            List<String> words,
             Section section,
             String key,
             Quantity<T> form,
@@ -133,7 +124,6 @@ public record NetworkPlan(Network base, List<Between> between) {
         if (value.isEmpty()) {
             return before;
         }
-        words.add(key + " " + String.join(" ", section.words(key)));
         return network -> change.apply(before.apply(network), value.get(0));
     }
 

@@ -26,10 +26,9 @@ public final class ShardMerge {
      * The merged results.
      *
      * @param results of all shards together; runs may be missing
-     * @param files that were read
      * @param notes what a person should know: lines that were cut off, runs that are there twice
      */
-    public record Merged(Results results, List<Path> files, List<String> notes) {
+    public record Merged(Results results, List<String> notes) {
         /** Names the runs that are missing, the first of them at least; empty if none is. */
         public String missing() {
             List<Run> missing = results.missing();
@@ -70,7 +69,7 @@ public final class ShardMerge {
         for (Path file : files) {
             merge.add(file, RunLog.read(file, plan));
         }
-        return new Merged(new Results(plan, List.copyOf(merge.rows.values())), List.copyOf(files), merge.notes);
+        return new Merged(new Results(plan, List.copyOf(merge.rows.values())), merge.notes);
     }
 
     private static Plan plan(Set<Path> files) throws SweepException {
