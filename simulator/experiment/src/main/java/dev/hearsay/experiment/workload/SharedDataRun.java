@@ -43,7 +43,7 @@ final class SharedDataRun implements WorkloadRun {
     private final List<DataCell> changeable = new ArrayList<>();
     private final Map<Place, List<DataCell>> byPlace = new HashMap<>();
     private final List<Writer> writers = new ArrayList<>();
-    private final List<DataOperation> largeWrites = new ArrayList<>();
+    private final List<DataOperation> firstWrites = new ArrayList<>();
     private long stateBytes;
     private int bursts;
 
@@ -95,9 +95,10 @@ final class SharedDataRun implements WorkloadRun {
             byPlace.getOrDefault(new Place(change.type(), change.collection(), key), List.of())
                     .forEach(cell -> model.observe(process, cell));
         });
-        deadlines.started(process, largeWrites, stateBytes);
+        deadlines.started(process, firstWrites, stateBytes);
         if (process.id() == 0) {
-            writeLarge(process, settings.large());
+            fill(process, "large", LARGE_BYTES, settings.large());
+            fill(process, "small", BURST_BYTES, settings.small());
         }
         if (stage.working() && settings.writes() > 0) {
             act(process);
@@ -111,13 +112,17 @@ final class SharedDataRun implements WorkloadRun {
         }
     }
 
-    /** Writes them one after the other, slowly enough not to overrun the node. */
-    private void writeLarge(Instance process, int left) {
-        if (left > 0) {
-            DataCell cell = add(new DataCell.MapKey("large", "k" + cells.size(), LARGE_BYTES), LARGE_BYTES);
+    /** Writes so many values, a large one's worth at a time: slowly enough not to overrun the node. */
+    private void fill(Instance process, String map, int bytes, int left) {
+        int count = Math.min(left, LARGE_BYTES / bytes);
+        for (int i = 0; i < count; i++) {
+            DataCell cell = add(new DataCell.MapKey(map, "k" + cells.size(), bytes), bytes);
             Future<?> unused = perform(process, cell, false, 0);
-            largeWrites.addAll(cell.history);
-            unused = process.scheduler().schedule(() -> writeLarge(process, left - 1), 20, TimeUnit.MILLISECONDS);
+            firstWrites.addAll(cell.history);
+        }
+        if (count > 0) {
+            Runnable next = () -> fill(process, map, bytes, left - count);
+            Future<?> unused = process.scheduler().schedule(next, 20, TimeUnit.MILLISECONDS);
         }
     }
 

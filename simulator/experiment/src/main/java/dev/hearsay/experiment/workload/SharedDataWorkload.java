@@ -13,7 +13,7 @@ public final class SharedDataWorkload implements WorkloadType {
     /** So many stopping processes write a burst. */
     static final int BURSTS = 3;
 
-    /** Slower links get enough large values to outlast a stream's timeout several times. */
+    /** Slower links get enough values to outlast a stream's timeout several times. */
     private static final long SLOW_BYTES_PER_SECOND = 80_000;
 
     /**
@@ -22,9 +22,10 @@ public final class SharedDataWorkload implements WorkloadType {
      * @param writes operations in all, most of them close to the beginnings and ends of faults
      * @param expiring the share of writes that have a time to live
      * @param large values of {@value #LARGE_BYTES} bytes that are written at the start
+     * @param small values of {@value #BURST_BYTES} bytes that are written at the start
      * @param burst keys that a process writes just before it leaves
      */
-    record Settings(int writes, double expiring, int large, int burst) implements Plan {
+    record Settings(int writes, double expiring, int large, int small, int burst) implements Plan {
         @Override
         public WorkloadRun begin(Stage stage) {
             return new SharedDataRun(this, stage);
@@ -32,7 +33,7 @@ public final class SharedDataWorkload implements WorkloadType {
 
         @Override
         public Duration settlingTime(long bytesPerSecond) {
-            long bytes = (long) large * LARGE_BYTES + 2L * BURSTS * burst * BURST_BYTES;
+            long bytes = (long) large * LARGE_BYTES + 2L * (small + BURSTS * burst) * BURST_BYTES;
             return Duration.ofSeconds(bytesPerSecond == 0 ? 0 : 20 * bytes / bytesPerSecond);
         }
     }
@@ -48,6 +49,7 @@ public final class SharedDataWorkload implements WorkloadType {
                 keys.count("writes", 200, 0, 100_000),
                 keys.share("expiring", 0),
                 keys.count("large", 0, 0, 4_000),
+                keys.count("small", 0, 0, 50_000),
                 keys.count("burst", 0, 0, 10_000));
     }
 
@@ -59,7 +61,13 @@ public final class SharedDataWorkload implements WorkloadType {
             keys.put("expiring", dice.between(5, 40) + " %");
         }
         if (bytesPerSecond > 0 && bytesPerSecond <= SLOW_BYTES_PER_SECOND && dice.chance(80)) {
-            keys.put("large", dice.between(40, 80) * bytesPerSecond / LARGE_BYTES + "");
+            long bytes = dice.between(40, 80) * bytesPerSecond;
+            // A newcomer asks for a few entries by their hashes. Only thousands make it fetch the whole state.
+            if (dice.chance(50)) {
+                keys.put("large", bytes / LARGE_BYTES + "");
+            } else {
+                keys.put("small", bytes / BURST_BYTES + "");
+            }
         } else if (dice.chance(10)) {
             keys.put("large", dice.between(1, 10) + "");
         }

@@ -55,6 +55,14 @@ class RandomDeploymentTest {
     }
 
     @Test
+    void thin_links_carry_a_few_large_values_or_thousands_of_small_ones() {
+        List<Scenario> drawn = scenarios(200, List.of("shared-data"));
+
+        assertTrue(drawn.stream().anyMatch(each -> each.text().matches("(?s).*large: [2-9]\\d.*")));
+        assertTrue(drawn.stream().anyMatch(each -> each.text().matches("(?s).*small: \\d{5}.*")));
+    }
+
+    @Test
     void processes_often_restart_within_the_faults_that_a_workload_favors() {
         long count = scenarios(200, List.of("partitions")).stream()
                 .filter(scenario -> scenario.faults().stream()
