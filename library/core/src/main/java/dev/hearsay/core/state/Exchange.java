@@ -301,9 +301,17 @@ final class Exchange {
         return member != null;
     }
 
-    /** Finds out what that member lacks, and fetches nothing. Replaces any exchange that is under way. */
-    void inspect(Member member, Inspection inspection, long now, Outbox out) {
-        begin(member, now, out).inspection = inspection;
+    /**
+     * Finds out what that member lacks, and fetches nothing. Replaces any exchange that is under way.
+     *
+     * @param overStream whether to ask over a stream as well, which a member answers even if it does not list this node
+     */
+    void inspect(Member member, boolean overStream, Inspection inspection, long now, Outbox out) {
+        OpenExchange begun = begin(member, now, out);
+        begun.inspection = inspection;
+        if (overStream) {
+            begun.stream = sending.request(member.address(), new StateFrame.MoreCells(begun.number, PACKET_CELLS), out);
+        }
     }
 
     private OpenExchange begin(Member with, long now, Outbox out) {
@@ -690,9 +698,9 @@ final class Exchange {
         return open != null && open.stream != 0 && open.missing.contains(hash);
     }
 
-    /** Returns whether the open exchange is waiting for a stream. */
+    /** Returns whether the open exchange is waiting for a stream from a member that has answered before. */
     boolean streaming() {
-        return open != null && open.stream != 0;
+        return open != null && open.stream != 0 && (open.cells > 0 || open.bulk);
     }
 
     /** Returns whether a fetch is under way, or a failed one is likely to be retried with success. */

@@ -67,6 +67,12 @@ final class Handoff {
     /** How long the next comparison waits for a packet. It grows, for slow networks. */
     private long answerNanos = TICK_NANOS;
 
+    /**
+     * Whether the next comparison uses a stream. Each silence switches it: members ignore the packets of a node that they
+     * take for failed, or whose name they still list at another address.
+     */
+    private boolean overStream;
+
     private long comparedAt;
     private long progressAt;
     private long begunAt;
@@ -122,7 +128,10 @@ final class Handoff {
         } else if (heir != null && partners.live(heir.name()) == null) {
             compare(now, out);
         } else if (!streaming && now - comparedAt >= answerNanos) {
-            answerNanos += heir == null ? 0 : TICK_NANOS;
+            if (heir != null) {
+                answerNanos += TICK_NANOS;
+                overStream = !overStream;
+            }
             compare(now, out);
         }
         tickAgain(now, out);
@@ -150,7 +159,7 @@ final class Handoff {
         heir = next;
         stream = 0;
         comparedAt = now;
-        exchange.inspect(next, this::onCompared, now, out);
+        exchange.inspect(next, overStream, this::onCompared, now, out);
     }
 
     private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {
