@@ -128,7 +128,7 @@ final class Faults {
 
     private void lossMayEnd() {
         Invariants checked = engine.invariants();
-        if (checked != null && engine.links().lossy()) {
+        if (checked != null && checked.lossy()) {
             checked.lossEnds(engine.now());
         }
     }

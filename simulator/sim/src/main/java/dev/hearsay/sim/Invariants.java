@@ -2,6 +2,7 @@ package dev.hearsay.sim;
 
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Incarnation;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -47,6 +48,9 @@ public final class Invariants {
     private static final long ALWAYS = Long.MAX_VALUE;
     /** A refutation among few members is sent seven times. At this loss, one in 2,000 never arrives. */
     private static final double HEAVY_LOSS = 1.0 / 3;
+
+    /** Enough to see a delay that one packet in twenty has. Rarer ones excuse nothing. */
+    private static final int LATENCY_SAMPLES = 64;
 
     private final Engine engine;
     private final boolean hostile;
@@ -117,6 +121,15 @@ public final class Invariants {
         distrustedUntil[at] = Math.max(distrustedUntil[at], until + grace);
     }
 
+    /** Returns whether any network loses packets, or delays or corrupts them. An ack after the protocol period is as good as lost. */
+    boolean lossy() {
+        long longest = engine.config().protocolPeriodNanos() / 2;
+        return engine.links().networks().stream()
+                .anyMatch(network -> network.lossy()
+                        || IntStream.range(0, LATENCY_SAMPLES)
+                                .anyMatch(i -> network.latency().nanos(Prng.mix(i + 1L)) > longest));
+    }
+
     /** Notes that the network has stopped losing packets. */
     void lossEnds(long now) {
         lossyUntil = now + grace;
@@ -165,7 +178,7 @@ public final class Invariants {
                 && (before == null || before.state().live());
         boolean excused = engine.now() <= excusedUntil[index] || engine.now() <= distrustedUntil[observer.index()];
         if (declaredDead && subject.isUp() && !excused && !lacksHelpers(subject)) {
-            boolean forgiven = engine.links().lossy()
+            boolean forgiven = lossy()
                     || engine.now() <= lossyUntil
                     || engine.now() == readsOldAt[observer.index()]
                     || !after.address().equals(subject.address());

@@ -102,11 +102,6 @@ final class Links {
         return between.length == 0 ? common : between[zones.of(from) * zones.count() + zones.of(to)];
     }
 
-    /** Returns whether any network loses packets, or delays or corrupts them. */
-    boolean lossy() {
-        return networks().stream().anyMatch(Network::lossy);
-    }
-
     /** Returns how many bytes of packets have not left the node's uplinks yet. */
     long queued(int node, long now) {
         if (between.length == 0) {

@@ -82,6 +82,12 @@ class InvariantsTest {
         violates("is up and reachable", "n1", incarnation, MemberState.DEAD);
     }
 
+    @Test
+    void a_slow_network_excuses_no_verdict_while_acks_come_within_the_period() {
+        sim.network(Network.fixed(Duration.ofMillis(450)));
+        violates("is up and reachable", "n1", sim.node(0).sees("n1").incarnation(), MemberState.DEAD);
+    }
+
     /** Has n0 declare n1 dead at its former address, where no refutation comes from. */
     private void plantFalseVerdict(boolean damped) {
         sim.crash(1).restartElsewhere(1).run(Duration.ofMinutes(2));
