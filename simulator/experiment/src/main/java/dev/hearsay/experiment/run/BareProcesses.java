@@ -92,13 +92,17 @@ final class BareProcesses implements Processes, Simulation.Listener {
         join(member);
     }
 
-    /** Joins through a random member that has run for a while, or else through any that runs. Tries again if there is none. */
+    /**
+     * Joins through a random member that has run for a while and has met others, or else through any that runs. Tries again if there
+     * is none. Two processes that both look for the cluster would be content with each other.
+     */
     private void join(int member) {
         List<SimNode> running = sim.nodes().stream()
                 .filter(node -> node.isUp() && node.index() != member)
                 .toList();
         List<SimNode> settled = running.stream()
                 .filter(node -> truth.upSince(node.index(), now() - RETRY_NANOS))
+                .filter(node -> node.members().size() > 1)
                 .toList();
         List<SimNode> seedNodes = settled.isEmpty() ? running : settled;
         if (seedNodes.isEmpty()) {
