@@ -195,7 +195,7 @@ final class Reports {
         return Texts.cut(first.length() < text.strip().length() ? first + " …" : first, LINE_BYTES);
     }
 
-    private static List<String> few(List<String> all) {
+    static List<String> few(List<String> all) {
         List<String> some = new ArrayList<>(all.subList(0, Math.min(FEW, all.size())));
         if (all.size() > FEW) {
             some.add("and " + (all.size() - FEW) + " more");

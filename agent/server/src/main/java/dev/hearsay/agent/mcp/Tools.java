@@ -178,13 +178,14 @@ public final class Tools {
             throw new Refusal(finishes ? "A result needs its task. Give task too." : "Give task, paths or both.");
         }
         return (finishes ? open.finish(task, given.text("result"), named) : open.release(task, named))
-                .thenApply(freed -> object(
+                .thenCompose(freed -> open.claimedPaths().thenApply(kept -> object(
                         finishes ? "done" : "released",
                         Reports.orNull(freed.task()),
                         "agreed",
                         finishes ? freed.agreed() : null,
                         "released_paths",
-                        freed.paths().isEmpty() ? null : freed.paths().size()));
+                        freed.paths().isEmpty() ? null : freed.paths().size(),
+"still_claimed", Reports.orNull(Reports.few(kept)))));
     }
 
     private List<String> paths(Arguments given) {

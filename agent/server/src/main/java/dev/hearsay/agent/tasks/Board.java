@@ -314,6 +314,11 @@ public final class Board implements AutoCloseable {
         return news;
     }
 
+    /** Completes with the paths that this member has claimed. */
+    public CompletableFuture<List<String>> claimedPaths() {
+        return read(() -> List.copyOf(work.paths.own()));
+    }
+
     /** Completes with how many messages and lost claims wait for {@link #await}. */
     public CompletableFuture<Integer> unread() {
         return read(inbox::size);

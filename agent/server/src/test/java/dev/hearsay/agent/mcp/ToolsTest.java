@@ -125,6 +125,15 @@ class ToolsTest {
     }
 
     @Test
+    void aReleaseNamesThePathsThatStayClaimed() {
+        String id = ann.add("Write the parser");
+        ann.call("claim", "task", id);
+        ann.call("claim", "paths", "src");
+        assertEquals("[\"src\"]", ann.call("release", "task", id, "result", "Done").get("still_claimed").toString());
+        assertTrue(ann.call("release", "paths", "src").path("still_claimed").isMissingNode());
+    }
+
+    @Test
     void pathsMeetHoweverTheyAreSpelledAndARefusalClaimsNothing() {
         String id = ann.add("Edit");
         ann.call("claim", "paths", List.of("./src\\main//", "caf\u00e9.txt"));
