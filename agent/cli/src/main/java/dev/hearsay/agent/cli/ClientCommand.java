@@ -18,6 +18,8 @@ import picocli.CommandLine.Option;
 abstract class ClientCommand extends PlainCommand {
     static final int DEFAULT_PORT = 7373;
 
+    private static final String OTHER_PORT = ". Check that this is the agent's -rpc-addr, not its gossip or HTTP port";
+
     @Option(
             names = "-rpc-addr",
             order = 100,
@@ -73,8 +75,8 @@ abstract class ClientCommand extends PlainCommand {
             return "connection refused. Start one with: " + CommandName.text() + " agent";
         }
         if (e instanceof SocketTimeoutException) {
-            return "no answer within " + RpcClient.CONNECT_MILLIS / 1000 + " s";
+            return "no answer within " + RpcClient.CONNECT_MILLIS / 1000 + " s" + OTHER_PORT;
         }
-        return String.valueOf(e.getMessage());
+        return e.getMessage() + (e instanceof IOException ? OTHER_PORT : "");
     }
 }

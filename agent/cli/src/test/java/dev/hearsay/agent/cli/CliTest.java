@@ -12,6 +12,8 @@ import dev.hearsay.net.Ports;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import java.io.ByteArrayOutputStream;
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -155,6 +157,14 @@ class CliTest {
         assertEquals(0, run("info", at));
         assertTrue(out.toString(UTF).contains("agent:\n\tname = real1\n"), out.toString(UTF));
         assertTrue(out.toString(UTF).contains("\nserf:\n"), out.toString(UTF));
+    }
+
+    @Test
+    void aPortThatSpeaksSomethingElseGetsAHint() throws IOException {
+        try (Cluster node = Hearsay.builder().bind("127.0.0.1", 0).start()) {
+            assertEquals(1, run("members", "-rpc-addr=127.0.0.1:" + node.self().address().getPort()));
+        }
+        assertTrue(err.toString(UTF).contains("not its gossip or HTTP port"), err.toString(UTF));
     }
 
     @Test
