@@ -46,9 +46,9 @@ final class ClockWatch {
         seen = new HashSet<>(entries);
     }
 
-    /** Records that a heartbeat of the member was accepted. */
-    void forget(String member) {
-        refusedNanos.remove(member);
+    /** Records that a heartbeat of the member was accepted, and returns whether its heartbeats were refused until now. */
+    boolean forget(String member) {
+        return refusedNanos.remove(member) != null;
     }
 
     /** Returns the sorted names of the members whose heartbeats are refused, until they are given up. */

@@ -117,8 +117,8 @@ final class Freshness {
         }
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
-        if (heartbeat != null && peer.receive(heartbeat, now, caches)) {
-            clocks.forget(member);
+        if (heartbeat != null && peer.receive(heartbeat, now, caches) && clocks.forget(member)) {
+            peer.onRefusalsEnded();
         }
         boolean restarted = status.live() && fact == null;
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.

@@ -72,6 +72,11 @@ final class Peer {
         left = false;
     }
 
+    /** Keeps waiting for a peer that was known by its refused heartbeats, even if it has failed meanwhile. */
+    void onRefusalsEnded() {
+        awaited |= open;
+    }
+
     /** Applies what is new in a heartbeat, and returns whether it differs from the last one. */
     boolean receive(Heartbeat next, long now, LocalCaches caches) {
         Heartbeat previous = last;
