@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -108,7 +109,9 @@ final class Freshness {
         }
         byte[] fact = group.cluster().state().snapshot().facts(member).get(group.factKey());
         long now = group.ticker().read();
-        ClusterMember.Status status = status(member);
+        Optional<ClusterMember> listed = group.cluster().member(member);
+        ClusterMember.Status status = listed.map(ClusterMember::status).orElse(ClusterMember.Status.FAILED);
+        long incarnation = listed.isPresent() ? listed.get().incarnation() : Peer.UNLISTED;
         Peer peer = fact == null
                 ? peers.get(member)
                 : peers.computeIfAbsent(member, name -> new Peer(group, now, status.live()));
@@ -117,7 +120,7 @@ final class Freshness {
         }
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
-        if (heartbeat != null && peer.receive(heartbeat, now, caches) && clocks.forget(member)) {
+        if (heartbeat != null && peer.receive(heartbeat, incarnation, now, caches) && clocks.forget(member)) {
             peer.onRefusalsEnded();
         }
         boolean restarted = status.live() && fact == null;
@@ -125,7 +128,7 @@ final class Freshness {
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
         boolean overdue = !status.live() && now - peer.confirmedNanos() >= patience;
         if (status == ClusterMember.Status.LEFT) {
-            peer.onLeft(caches);
+            peer.onLeft(incarnation, caches);
         } else if (restarted) {
             peer.onRestart(caches);
         } else if (overdue) {

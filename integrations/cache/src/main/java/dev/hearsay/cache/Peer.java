@@ -4,6 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What this instance knows of another one in its group. Not thread-safe. */
 final class Peer {
+    /** Stands for the incarnation of a member that this node does not list. */
+    static final long UNLISTED = -1;
+
     /** Two monotonic clocks may drift apart by one part in this many. */
     private static final int DRIFT = 1000;
 
@@ -15,6 +18,8 @@ final class Peer {
     private boolean open;
     /** Whether the process that sent the last heartbeat has left. */
     private boolean left;
+    /** The member's incarnation at its last heartbeat or leave. */
+    private long knownIncarnation = UNLISTED;
     /** Since when all heartbeats have arrived late. */
     private @Nullable Long lateSince;
 
@@ -47,8 +52,13 @@ final class Peer {
         }
     }
 
-    /** Notes that the peer's process has left, and sends nothing more. */
-    void onLeft(LocalCaches caches) {
+    /**
+     * Notes that the peer's process has left, and sends nothing more. An incarnation that was never heard may be another
+     * process, which came and went between two looks while the old heartbeat outranked its own.
+     */
+    void onLeft(long incarnation, LocalCaches caches) {
+        open |= incarnation != knownIncarnation;
+        knownIncarnation = incarnation;
         left = true;
         giveUp(caches);
     }
@@ -78,7 +88,7 @@ final class Peer {
     }
 
     /** Applies what is new in a heartbeat, and returns whether it differs from the last one. */
-    boolean receive(Heartbeat next, long now, LocalCaches caches) {
+    boolean receive(Heartbeat next, long incarnation, long now, LocalCaches caches) {
         Heartbeat previous = last;
         if (next.equals(previous)) {
             return false;
@@ -106,6 +116,7 @@ final class Peer {
         awaited = !next.retired() && (awaited || previous != null);
         open = !next.retired();
         left = false;
+        knownIncarnation = incarnation;
         last = next;
         return true;
     }
