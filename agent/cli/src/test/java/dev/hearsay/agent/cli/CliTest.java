@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.net.Ports;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import java.io.ByteArrayOutputStream;
-import dev.hearsay.Hearsay;
-import dev.hearsay.api.Cluster;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -162,7 +162,11 @@ class CliTest {
     @Test
     void aPortThatSpeaksSomethingElseGetsAHint() throws IOException {
         try (Cluster node = Hearsay.builder().bind("127.0.0.1", 0).start()) {
-            assertEquals(1, run("members", "-rpc-addr=127.0.0.1:" + node.self().address().getPort()));
+            assertEquals(
+                    1,
+                    run(
+                            "members",
+                            "-rpc-addr=127.0.0.1:" + node.self().address().getPort()));
         }
         assertTrue(err.toString(UTF).contains("not its gossip or HTTP port"), err.toString(UTF));
     }

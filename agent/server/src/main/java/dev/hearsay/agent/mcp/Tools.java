@@ -178,14 +178,16 @@ public final class Tools {
             throw new Refusal(finishes ? "A result needs its task. Give task too." : "Give task, paths or both.");
         }
         return (finishes ? open.finish(task, given.text("result"), named) : open.release(task, named))
-                .thenCompose(freed -> open.claimedPaths().thenApply(kept -> object(
-                        finishes ? "done" : "released",
-                        Reports.orNull(freed.task()),
-                        "agreed",
-                        finishes ? freed.agreed() : null,
-                        "released_paths",
-                        freed.paths().isEmpty() ? null : freed.paths().size(),
-"still_claimed", Reports.orNull(Reports.few(kept)))));
+                .thenCompose(freed -> open.claimedPaths()
+                        .thenApply(kept -> object(
+                                finishes ? "done" : "released",
+                                Reports.orNull(freed.task()),
+                                "agreed",
+                                finishes ? freed.agreed() : null,
+                                "released_paths",
+                                freed.paths().isEmpty() ? null : freed.paths().size(),
+                                "still_claimed",
+                                Reports.orNull(Reports.few(kept)))));
     }
 
     private List<String> paths(Arguments given) {

@@ -129,7 +129,11 @@ class ToolsTest {
         String id = ann.add("Write the parser");
         ann.call("claim", "task", id);
         ann.call("claim", "paths", "src");
-        assertEquals("[\"src\"]", ann.call("release", "task", id, "result", "Done").get("still_claimed").toString());
+        assertEquals(
+                "[\"src\"]",
+                ann.call("release", "task", id, "result", "Done")
+                        .get("still_claimed")
+                        .toString());
         assertTrue(ann.call("release", "paths", "src").path("still_claimed").isMissingNode());
     }
 

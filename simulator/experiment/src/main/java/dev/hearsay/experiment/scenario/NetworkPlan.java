@@ -102,7 +102,8 @@ public record NetworkPlan(Network base, List<Between> between) {
         Duration by = section.value("reorder-by", Duration.ofMillis(20), Quantity.SOME_TIME);
         all = part(all, section, "reordering", Quantity.SHARE_OF, (n, share) -> n.withReordering(share, by));
         all = part(all, section, "corruption", Quantity.SHARE_OF, Network::withCorruption);
-        all = part(all, section, "bandwidth", Quantity.BYTES_PER_SECOND, (n, rate) -> n.withBandwidth(Math.round(rate)));
+        all = part(
+                all, section, "bandwidth", Quantity.BYTES_PER_SECOND, (n, rate) -> n.withBandwidth(Math.round(rate)));
         Quantity<Long> queue = Quantity.count(1, (int) Network.MAX_QUEUE_BYTES).then(Integer::longValue);
         all = part(all, section, "queue-bytes", queue, Network::withQueueBytes);
         if (section.has("reorder-by") && !section.has("reordering")) {
