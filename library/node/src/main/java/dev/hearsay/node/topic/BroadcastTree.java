@@ -128,8 +128,8 @@ final class BroadcastTree {
         spread();
         if (!overtaken(published)) {
             topic.onMessages(this, first, batch);
-        } else if (log.next() > liveFrom) {
-            topic.onGap(id, Math.max(first, liveFrom), log.next() - 1);
+        } else {
+            topic.onOvertaken(id, first, log.next() - 1, liveFrom);
         }
     }
 

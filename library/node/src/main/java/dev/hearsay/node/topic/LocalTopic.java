@@ -6,10 +6,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,26 @@ final class LocalTopic {
 
     private static final long ENDED_HISTORY_NANOS = Duration.ofMinutes(10).toNanos();
 
-    /** A listener, and the first message that it wants of each stream. */
-    private record Follower(Inbox inbox, int history, Map<StreamId, Long> starts) {}
+    /** A listener, the first message that it wants of each stream, and the streams that it has heard of. */
+    private record Follower(Inbox inbox, int history, Map<StreamId, Long> starts, Set<StreamId> begun) {
+        void messages(StreamId stream, long first, Batch batch) {
+            begun.add(stream);
+            inbox.messages(stream, first, batch);
+        }
+
+        void gap(StreamId stream, long first, long last) {
+            long start = Math.max(first, starts.getOrDefault(stream, 0L));
+            if (start <= last) {
+                begun.add(stream);
+                inbox.gap(stream, start, last);
+            }
+        }
+
+        void forget(StreamId stream) {
+            starts.remove(stream);
+            begun.remove(stream);
+        }
+    }
 
     private final TopicContext context;
     private final String name;
@@ -120,7 +140,7 @@ final class LocalTopic {
             context.directory().declare(name, true);
             neighbors().forEach(context.scheduler()::prepare);
         }
-        Follower follower = new Follower(inbox, history, new HashMap<>());
+        Follower follower = new Follower(inbox, history, new HashMap<>(), new HashSet<>());
         followers.add(follower);
         List<BroadcastTree> inOrder = new ArrayList<>(trees());
         if (inOrder.stream().allMatch(tree -> tree.incarnation() != 0)) {
@@ -131,7 +151,7 @@ final class LocalTopic {
             follower.starts.put(tree.id(), start);
             while (start < tree.log().next()) {
                 MessageLog.Kept kept = tree.log().get(start);
-                inbox.messages(tree.id(), start, kept.batch().from(kept.index(start)));
+                follower.messages(tree.id(), start, kept.batch().from(kept.index(start)));
                 start = kept.next();
             }
         }
@@ -178,17 +198,19 @@ final class LocalTopic {
         for (Follower follower : followers) {
             long start = Math.max(first, follower.starts.getOrDefault(stream, 0L));
             if (start < first + batch.count()) {
-                follower.inbox.messages(stream, start, batch.from((int) (start - first)));
+                follower.messages(stream, start, batch.from((int) (start - first)));
             }
         }
     }
 
     void onGap(StreamId stream, long first, long last) {
+        followers.forEach(follower -> follower.gap(stream, first, last));
+    }
+
+    /** These messages came after a later session's. History is a gap only to a listener that has begun the stream. */
+    void onOvertaken(StreamId stream, long first, long last, long liveFrom) {
         for (Follower follower : followers) {
-            long start = Math.max(first, follower.starts.getOrDefault(stream, 0L));
-            if (start <= last) {
-                follower.inbox.gap(stream, start, last);
-            }
+            follower.gap(stream, follower.begun.contains(stream) ? first : Math.max(first, liveFrom), last);
         }
     }
 
@@ -268,6 +290,6 @@ final class LocalTopic {
         tree.close();
         trees.remove(tree.id());
         lastDelivered.remove(tree.id().publisher(), tree);
-        followers.forEach(follower -> follower.starts.remove(tree.id()));
+        followers.forEach(follower -> follower.forget(tree.id()));
     }
 }
