@@ -104,9 +104,11 @@ final class BroadcastTree {
 
     /** A restarted publisher's messages wait for those of its former process. */
     boolean awaitsEarlierSession() {
-        return topic.sessionsBefore(id).stream()
-                .anyMatch(
-                        earlier -> follows(earlier) && earlier.edges().stream().anyMatch(Edge::ahead));
+        return topic.sessionsBefore(id).stream().anyMatch(earlier -> follows(earlier) && earlier.expectsMore());
+    }
+
+    private boolean expectsMore() {
+        return edges().stream().anyMatch(edge -> edge.ahead() && !edge.stale());
     }
 
     /** Starts at a sequence, which is history up to {@code live}. */

@@ -9,6 +9,12 @@ final class Edge {
     /** A longer message is announced first, so that the child does not take its transfer for silence. */
     private static final int LONG_MESSAGE_BYTES = 8 << 10;
 
+    /** How long an offer stands without a further frame. Neighbors repeat theirs every 30 s. */
+    private static final long OFFER_NANOS = 40_000_000_000L;
+
+    /** How long it stands after a graft: the time in which a dead connection is noticed. */
+    private static final long ANSWER_NANOS = 10_000_000_000L;
+
     private static final byte[] NO_BODY = {};
 
     /** The body of a graft, whose lowest bit asks for batches. Earlier releases send none, and ignore it. */
@@ -22,6 +28,7 @@ final class Edge {
 
     private long theirFirst;
     private long theirNext;
+    private long staleAt;
 
     /** Whether what the member holds is known only from before a link was lost. */
     private boolean recalled;
@@ -61,6 +68,14 @@ final class Edge {
         return theirNext > log.next() && (log.started() || clockOffset != null);
     }
 
+    /**
+     * Returns whether the member may no longer hold what it offered. One that has restarted or unsubscribed drops
+     * grafts without an answer. It may also just be slow, so it is still asked, but nothing waits for it.
+     */
+    boolean stale() {
+        return context.now() - staleAt >= 0;
+    }
+
     /** Returns how many messages this node would skip by following the member. */
     long shortfall() {
         return Math.max(0, theirFirst - Math.max(1, log.next()));
@@ -76,10 +91,12 @@ final class Edge {
         theirNext = lost.theirNext;
         clockOffset = lost.clockOffset;
         recalled = true;
+        staleAt = context.now() + OFFER_NANOS;
     }
 
     void onHead(TopicHead head) {
         recalled = false;
+        staleAt = context.now() + OFFER_NANOS;
         theirFirst = head.first();
         theirNext = head.next();
         if (head.type() == TopicHead.Type.IHAVE) {
@@ -104,6 +121,8 @@ final class Edge {
 
     void graft(long since) {
         subscribedAt = since;
+        long now = context.now();
+        staleAt = now + Math.min(staleAt - now, ANSWER_NANOS);
         request = TopicHead.Type.GRAFT;
         context.scheduler().wake(this);
     }

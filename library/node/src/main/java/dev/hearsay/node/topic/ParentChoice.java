@@ -19,8 +19,9 @@ final class ParentChoice {
     /** How far that time grows on a slow link. A guess: the largest message at about 300 kbit/s. */
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
 
-    private static final Comparator<Edge> BEST_FIRST =
-            Comparator.comparingLong(Edge::shortfall).thenComparingLong(edge -> -edge.theirNext());
+    private static final Comparator<Edge> BEST_FIRST = Comparator.comparing(Edge::stale)
+            .thenComparingLong(Edge::shortfall)
+            .thenComparingLong(edge -> -edge.theirNext());
 
     /**
      * How this node stands with its parent.
@@ -86,7 +87,7 @@ final class ParentChoice {
     /** Turns to a member that holds more of what the parent would skip. Returns false if there is none. */
     boolean avoidGap(Edge current) {
         Edge other = bestOther();
-        if (other == null || other.shortfall() >= current.shortfall()) {
+        if (other == null || other.stale() || other.shortfall() >= current.shortfall()) {
             return false;
         }
         graft(other);
