@@ -1,6 +1,7 @@
 package dev.hearsay.bench;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,7 @@ final class IdleRun implements AutoCloseable {
         }
         millicoresOfWindows += figures.getOrDefault(ALL_CPU, 0.0);
         windows++;
-        figures.put("resident MB of the process", Machine.residentBytes(process.pid()) / (double) (1 << 20));
+        figures.put("resident MB of the process", residentMegabytes());
         return figures;
     }
 
@@ -89,7 +90,30 @@ final class IdleRun implements AutoCloseable {
         double byteSeconds = Machine.seconds(bytesBegunAt) * members;
         sent.forEach((kind, bytes) ->
                 figures.put("bytes/s: " + kind, (bytes - sentBefore.getOrDefault(kind, 0L)) / byteSeconds));
+        if (members == 1) {
+            probe("/readyz", figures);
+            probe("/metrics", figures);
+        }
         return figures;
+    }
+
+    /** The first request of each kind loads classes, and operators meet the agent's memory only after that. */
+    private void probe(String route, Map<String, Double> figures) throws IOException {
+        String command = "nsenter -U -n --preserve-credentials -t " + process.pid()
+                + " curl -fsS --noproxy * -m 10 -o /dev/null -w %{time_total} http://127.0.0.1:7474" + route;
+        Process curl = new ProcessBuilder(command.split(" "))
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        String seconds = new String(curl.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        if (curl.onExit().join().exitValue() != 0) {
+            throw new IOException("the probe of " + route + " failed. It needs nsenter and curl");
+        }
+        figures.put("first " + route + ": seconds", Double.parseDouble(seconds));
+        figures.put("first " + route + ": resident MB after", residentMegabytes());
+    }
+
+    private double residentMegabytes() throws IOException {
+        return Machine.residentBytes(process.pid()) / (double) (1 << 20);
     }
 
     private List<ThreadUsage> used() throws IOException {
