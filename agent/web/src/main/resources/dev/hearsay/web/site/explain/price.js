@@ -4,8 +4,8 @@ import { number, span, text } from "./language.js";
 import { lastArrival } from "./tally.js";
 
 const N = 1000;
-/** Bytes of heap that a JVM keeps for each known member: 302 for the record, 17 in the table (docs/performance.md, `bench/run table`). */
-const MEMBER_BYTES = 319;
+/** Bytes of heap that a JVM keeps for each known member: 264 for the record, 20 in the table (docs/performance.md, `bench/run table`). */
+const MEMBER_BYTES = 284;
 
 const chosen = { fanout: 3, seed: 1 };
 
