@@ -29,7 +29,13 @@ record Tensor(String name, DType type, List<Long> shape, long begin, long end) {
     /** Cuts a text, and hides the characters that move the cursor, end a line, or reorder what follows. */
     static String printable(String text) {
         String start = text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "..." : text;
-        return start.replaceAll("[\\p{Cc}\\x{2028}-\\x{202e}\\x{2066}-\\x{2069}]", "?");
+        StringBuilder shown = new StringBuilder(start.length());
+        for (int i = 0; i < start.length(); i++) {
+            char c = start.charAt(i);
+            boolean unsafe = Character.isISOControl(c) || (c >= 0x2028 && c <= 0x202e) || (c >= 0x2066 && c <= 0x2069);
+            shown.append(unsafe ? '?' : c);
+        }
+        return shown.toString();
     }
 
     static IllegalArgumentException invalid(String name, String cause) {
