@@ -15,23 +15,44 @@ import org.junit.jupiter.api.io.TempDir;
 class EarlierReleaseTest {
     private static final String EARLIER = System.getProperty("hearsay.earlier");
 
+    private static void joinEmptyMembersWithAgedKeys(StorePool pool) throws Exception {
+        pool.start(1, EARLIER, 3);
+        pool.start(2, EARLIER, 3);
+        for (int i = 0; i < 20; i++) {
+            pool.put(2, "aged-" + i);
+        }
+        pool.awaitAllKeys("three hours ago");
+        pool.killAll();
+
+        pool.emptyDisk(2);
+        pool.start(2, EARLIER, 0);
+        pool.start(3, EARLIER, 0);
+        pool.put(2, "before");
+        pool.awaitComparisons();
+        pool.start(1, THIS_BUILD, 0);
+    }
+
+    @Test
+    void oldKeysThatEarlierMembersRefuseReachThemAfterTheirUpgrade(@TempDir Path folder) throws Exception {
+        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
+            joinEmptyMembersWithAgedKeys(pool);
+            pool.awaitExchanges(1);
+            pool.killAll();
+            for (int member = 3; member >= 1; member--) {
+                pool.start(member, THIS_BUILD, 0);
+            }
+            pool.awaitAllKeys("after all are upgraded");
+        }
+    }
+
+    /**
+     * Empty members of b96d25d can refuse old keys if the monotonic clock shows over an hour. On such a machine, run this
+     * under {@code unshare --time --monotonic=-SECONDS}.
+     */
     @Test
     void anUpgradedMemberKeepsItsOldKeysAmongEmptyMembersAndSharesLaterChanges(@TempDir Path folder) throws Exception {
         try (StorePool pool = new StorePool(folder, "127.0.89.")) {
-            pool.start(1, EARLIER, 3);
-            pool.start(2, EARLIER, 3);
-            for (int i = 0; i < 20; i++) {
-                pool.put(2, "aged-" + i);
-            }
-            pool.awaitAllKeys("three hours ago");
-            pool.killAll();
-
-            pool.emptyDisk(2);
-            pool.start(2, EARLIER, 0);
-            pool.start(3, EARLIER, 0);
-            pool.put(2, "before");
-            pool.awaitComparisons();
-            pool.start(1, THIS_BUILD, 0);
+            joinEmptyMembersWithAgedKeys(pool);
             pool.awaitAllKeys("after the upgraded member has joined");
 
             pool.put(1, "from-new");

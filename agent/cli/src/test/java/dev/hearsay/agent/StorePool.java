@@ -115,6 +115,14 @@ final class StorePool implements AutoCloseable {
                 () -> Long.parseLong(agent.figure("serf", "hearsay.state_exchanges_equal")) > 1));
     }
 
+    /** Waits until a member has compared its state several times, whatever the outcome. */
+    void awaitExchanges(int member) {
+        Await.until(
+                "n" + member + " has compared its state",
+                BOUND,
+                () -> Long.parseLong(running.get(member).figure("serf", "hearsay.state_exchanges")) > 3);
+    }
+
     /** Waits until each running member has exactly the model's keys. */
     void awaitAllKeys(String when) {
         for (int member : running.keySet()) {
