@@ -50,6 +50,9 @@ final class Suspicion {
 
     private boolean lookedAgain;
 
+    /** Whether a planned probe was left out, because this node was away. */
+    private boolean probeSkipped;
+
     /** Whether this node has told the member once more that it is accused. */
     private boolean reminded;
 
@@ -167,10 +170,12 @@ final class Suspicion {
     /**
      * Returns, once, whether to probe the member again before giving it up. That is so if confirmations are missing, or
      * if the member has answered, because this node has then probably missed the refutation. Without that probe, one
-     * pause of 2 s in a hundred ends with a live member given up.
+     * pause of 2 s in a hundred ends with a live member given up. A single accusation is also not enough if this node
+     * has skipped its probe.
      */
     boolean lastLook() {
-        boolean look = !lookedAgain && (answered || accusers.size() - 1 < wanted);
+        int needed = probeSkipped ? Math.max(1, wanted) : wanted;
+        boolean look = !lookedAgain && (answered || accusers.size() - 1 < needed);
         lookedAgain = true;
         answered = false;
         return look;
@@ -212,6 +217,10 @@ final class Suspicion {
             probeAt = NEVER;
         }
         return due;
+    }
+
+    void skipProbe() {
+        probeSkipped = true;
     }
 
     /** Postpones the deadline to at least that time, and discards earlier refusals. */

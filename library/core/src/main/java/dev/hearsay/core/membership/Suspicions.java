@@ -337,8 +337,12 @@ public final class Suspicions {
         if (suspicion == null || member == null || suspicion.incarnation() != timer.incarnation()) {
             return;
         }
-        if (suspicion.probeDue(now) && !health.away(now, now, out)) {
-            prober.probe(member, now, out);
+        if (suspicion.probeDue(now)) {
+            if (health.away(now, now, out)) {
+                suspicion.skipProbe();
+            } else {
+                prober.probe(member, now, out);
+            }
         }
         long deadline = deadline(suspicion);
         if (now < deadline) {
