@@ -97,10 +97,10 @@ final class OwnFacts {
 
     /**
      * Returns the entries that override a fact which another process, usually an earlier one, wrote in this member's
-     * name.
+     * name. A deleted or expired fact needs an answer only if it hides one that this process publishes.
      */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
-        if (!isForeign(foreign) || !foreign.holds(mutator.wallMillis())) {
+        if (!isForeign(foreign) || !(foreign.holds(mutator.wallMillis()) || publishes(foreign.id().key()))) {
             return List.of();
         }
         List<Entry> entries = new ArrayList<>();
@@ -114,6 +114,10 @@ final class OwnFacts {
             }
         }
         return entries;
+    }
+
+    private boolean publishes(Bytes key) {
+        return key.length() == 0 ? told : facts.containsKey(key);
     }
 
     /** Returns whether this is a fact that another process wrote in this member's name. */
