@@ -348,8 +348,9 @@ final class PartitionsRun implements WorkloadRun {
     // ---- what holds over time
 
     private void watch() {
-        separations.watch();
         List<Worker> up = up();
+        separations.watch(catalogsMayDiffer()
+                && up.stream().map(each -> each.partitions.map().version()).distinct().count() > 1);
         if (running().isEmpty()) {
             lastShortage = stage.now();
         }

@@ -67,8 +67,12 @@ final class Separations {
         }
     }
 
-    /** Call it several times a second. */
-    void watch() {
+    /**
+     * Call it several times a second.
+     *
+     * @param catalogsDiffer whether a wrong clock keeps the maps apart. That prolongs a split, but begins none
+     */
+    void watch(boolean catalogsDiffer) {
         Duration now = stage.now();
         boolean fault = stage.disturbedSince(now, this::separates);
         if (fault) {
@@ -80,7 +84,7 @@ final class Separations {
                 && stage.instances().stream()
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
         boolean lasts =
-                splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
+                splitSince(now) && (fault || catalogsDiffer || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
         if ((begins || hindersJoin || joinIsStuckInQueue() || lasts) && !splitSince(now.plus(RECONCILING))) {
             splitUntil = now.plus(RECONCILING);
         }
