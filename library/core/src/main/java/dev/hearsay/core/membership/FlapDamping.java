@@ -90,6 +90,9 @@ final class FlapDamping {
         /** When it last came back from the dead, or was punished. */
         long lastFlap;
 
+        /** Whether that flap has yet to be judged. The time cannot tell: after a pause, a backlog is read in one instant. */
+        boolean unjudged;
+
         /** Whether its join intent has arrived ahead of the news that it is back. */
         boolean joined;
 
@@ -103,7 +106,12 @@ final class FlapDamping {
             penalty.add(amount, now);
             total.add(amount, now);
             lastPenalty = amount;
+            flapped(now);
+        }
+
+        void flapped(long now) {
             lastFlap = now;
+            unjudged = true;
         }
 
         /**
@@ -196,7 +204,7 @@ final class FlapDamping {
         if (flapper == null || flapper.begins(restarted(gone, incarnation))) {
             return;
         }
-        flapper.lastFlap = now;
+        flapper.flapped(now);
         proveWrong(flapper, member, now);
         if (flapper.shared(now)) {
             flapper.punish(RETURNED, now);
@@ -231,20 +239,21 @@ final class FlapDamping {
 
     /** Decides whether a member that has announced a new incarnation is damped from here on. */
     boolean judge(Member known, long incarnation, int live, long now) {
+        Flapper flapper = flappers.get(known.name());
+        if (flapper != null && flapper.unjudged) {
+            flapper.unjudged = false;
+            if (flapsTooOften(flapper, live, now)) {
+                damped.add(known.name());
+            }
+        }
         if (restarted(known, incarnation)) {
             damped.remove(known.name());
-        } else if (flapsTooOften(known.name(), live, now)) {
-            damped.add(known.name());
         }
         return damped.contains(known.name());
     }
 
-    /** Returns whether it has just flapped, with a penalty above the threshold and far above the others' average. */
-    private boolean flapsTooOften(String member, int live, long now) {
-        Flapper flapper = flappers.get(member);
-        if (flapper == null || off() || flapper.lastFlap != now) {
-            return false;
-        }
+    /** Returns whether its penalty is above the threshold and far above the others' average. */
+    private boolean flapsTooOften(Flapper flapper, int live, long now) {
         long own = flapper.penalty.value(now);
         long others = Math.max(0, total.value(now) - own);
         // This node and the member itself are not among the others.
