@@ -31,6 +31,7 @@ final class OwnFacts {
     private int subscriptions;
     private boolean told;
     private long renewedAt;
+    private boolean ahead;
 
     OwnFacts(String self, StateContext context) {
         this.self = self;
@@ -87,11 +88,20 @@ final class OwnFacts {
     }
 
     /**
-     * Returns all facts to be written again if half the lease is over, or the clock was set back as far; otherwise
-     * none.
+     * Notes that the clock was set back. A fact keeps a stamp after {@code latest} if a member whose clock was ahead too
+     * has confirmed it, and all others refuse it.
+     */
+    void onRestamped(long latest) {
+        ahead = Views.collection(table.entries(), StateKind.FACT, self).stream()
+                .anyMatch(fact -> fact.stamp() > latest && !fact.deleted());
+    }
+
+    /**
+     * Returns all facts to be written again if half the lease is over, the clock was set back as far, or one is stamped
+     * ahead; otherwise none.
      */
     List<Entry> renewal(DeltaMutator mutator) {
-        boolean due = Math.abs(mutator.wallMillis() - renewedAt) >= leaseMillis / 2;
+        boolean due = ahead || Math.abs(mutator.wallMillis() - renewedAt) >= leaseMillis / 2;
         return told && due ? all(mutator) : List.of();
     }
 
@@ -127,6 +137,7 @@ final class OwnFacts {
 
     private List<Entry> all(DeltaMutator mutator) {
         renewedAt = mutator.wallMillis();
+        ahead = false;
         told = true;
         List<Entry> entries = new ArrayList<>();
         entries.add(boot(mutator));

@@ -21,6 +21,7 @@ final class Restamping {
     private final Merging merging;
     private final UnreplicatedWrites unreplicated;
     private final Spreading spreading;
+    private final OwnFacts ownFacts;
 
     Restamping(
             StateContext context,
@@ -28,7 +29,8 @@ final class Restamping {
             FutureStamps future,
             Merging merging,
             UnreplicatedWrites unreplicated,
-            Spreading spreading) {
+            Spreading spreading,
+            OwnFacts ownFacts) {
         this.table = context.table();
         this.clock = context.clock();
         this.others = others;
@@ -36,6 +38,7 @@ final class Restamping {
         this.merging = merging;
         this.unreplicated = unreplicated;
         this.spreading = spreading;
+        this.ownFacts = ownFacts;
     }
 
     /** Reports a wrong clock, and restamps if that is due. Called each interval. */
@@ -63,6 +66,7 @@ final class Restamping {
             last = time <= latest ? Math.max(last, time) : last;
         }
         clock.goBackTo(last);
+        ownFacts.onRestamped(latest);
         out.emit(new Event.StateStampsSet(restamped.size(), aheadMillis));
     }
 

@@ -68,7 +68,8 @@ public final class SharedState {
                 context, partners, sending, requested, node.config().forwardDelayNanos());
         tombstones =
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
-        restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading);
+        ownFacts = new OwnFacts(self, context);
+        restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts);
         deferred = new DeferredEntries(context, future, unreplicated, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
         syncPoints = new SyncPoints(context, unreplicated, clocks, tombstones);
@@ -87,7 +88,6 @@ public final class SharedState {
                 pace,
                 node.random());
         handoff = new Handoff(table, merging, unreplicated, partners, sending, exchange);
-        ownFacts = new OwnFacts(self, context);
     }
 
     /** Notes that the process has just stood still for so long. */
