@@ -275,10 +275,19 @@ final class BroadcastTree {
         }
     }
 
-    /** Drops the messages. The position stays, so that nothing is delivered twice and members that lag hear of a gap. */
+    /**
+     * Drops the messages. The position stays, so that nothing is delivered twice and members that lag hear of a gap. Each
+     * call repeats it to those that are not known to have got there. A prune makes them answer with their own.
+     */
     void retire() {
         retired = true;
         log.clear();
+        for (String member : topic.neighbors()) {
+            if (concerns(member) && edge(member).theirNext() < log.next()) {
+                edge(member).prune();
+                edge(member).announce();
+            }
+        }
     }
 
     /** The stream is forgotten. */

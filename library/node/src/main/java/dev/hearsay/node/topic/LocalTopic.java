@@ -259,7 +259,6 @@ final class LocalTopic {
         for (BroadcastTree tree : trees()) {
             if (ended(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
                 tree.retire();
-                tree.announceNews();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
                 neighbors().forEach(tree::remind);
