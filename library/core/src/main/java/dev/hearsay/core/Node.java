@@ -388,6 +388,11 @@ public final class Node {
         replies.answer(time, id, payload, now, out);
     }
 
+    /** See {@link SharedState#handOff}. */
+    public void handOffState(long limitNanos, long now, Outbox out) {
+        state.handOff(membership, limitNanos, now, out);
+    }
+
     /** Returns this node's shared state. */
     public SharedState state() {
         return state;

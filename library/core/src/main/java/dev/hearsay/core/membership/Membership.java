@@ -263,6 +263,12 @@ public final class Membership {
         }
     }
 
+    /** Returns the process that waits at another address for the name of a suspect; null if there is none. */
+    public @Nullable Member successor(Member member, long now) {
+        Message.Alive claimant = member.claimed() == MemberState.SUSPECT ? conflicts.find(member.name(), now) : null;
+        return claimant == null ? null : new Member(claim(claimant), false, now);
+    }
+
     /** Gives the name of a member that is gone to the claim that has waited for it, if any. */
     void passOnName(String name, long now, Outbox out) {
         Message.Alive claimant = conflicts.take(name, now);

@@ -65,15 +65,20 @@ final class PendingNameClaims {
         return true;
     }
 
-    /** Removes and returns the claim that has waited for the holder to go; null if there is none or it has expired. */
-    Message.@Nullable Alive take(String name, long now) {
+    /** Returns the claim that waits for the holder to go; null if there is none or it has expired. */
+    Message.@Nullable Alive find(String name, long now) {
         Entry entry = entries.get(name);
-        if (entry == null) {
-            return null;
+        return entry != null && now - entry.claimedAt < WAITING_NANOS ? entry.claim : null;
+    }
+
+    /** Removes the claim, and returns it as {@link #find} does. */
+    Message.@Nullable Alive take(String name, long now) {
+        Message.Alive claim = find(name, now);
+        Entry entry = entries.get(name);
+        if (entry != null) {
+            entry.claim = null;
         }
-        Message.Alive claim = entry.claim;
-        entry.claim = null;
-        return claim != null && now - entry.claimedAt < WAITING_NANOS ? claim : null;
+        return claim;
     }
 
     /** Drops the claim if the holder's new incarnation is at least as high. */

@@ -4,11 +4,13 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.Membership;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
  * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
  * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
+ * So it does after a silence. If a suspect has restarted at another address, the new process is asked.
  *
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
  * behind fetches the rest by itself, and the node waits while that makes progress.
@@ -50,11 +53,15 @@ final class Handoff {
     /** Members that will not keep what they are offered. */
     private final Set<String> unfit = new LinkedHashSet<>();
 
+    /** Members that were silent or unfit. None is asked again before all others were, because most may be dead. */
+    private final Set<String> tried = new LinkedHashSet<>();
+
     /** The entries that the heir lacks, and the chunk that is on its way. */
     private final Deque<Entry> lacking = new ArrayDeque<>(0);
 
     private List<Entry> offered = List.of();
     private Step step = Step.STAYING;
+    private @Nullable Membership membership;
     private @Nullable Member heir;
     private long stream;
 
@@ -102,7 +109,7 @@ final class Handoff {
      * Begins the handoff, or shortens the limit of the one under way. {@link Event.StateHandedOff} follows within the
      * limit.
      */
-    void begin(long limit, long now, Outbox out) {
+    void begin(Membership members, long limit, long now, Outbox out) {
         if (underWay()) {
             limitNanos = Math.min(limitNanos - (now - begunAt), limit);
             begunAt = now;
@@ -111,7 +118,9 @@ final class Handoff {
         begunAt = now;
         progressAt = now;
         limitNanos = limit;
+        membership = members;
         unfit.clear();
+        tried.clear();
         compare(now, out);
         tickAgain(now, out);
     }
@@ -131,6 +140,7 @@ final class Handoff {
             if (heir != null) {
                 answerNanos += TICK_NANOS;
                 overStream = !overStream;
+                tried.add(heir.name());
             }
             compare(now, out);
         }
@@ -148,7 +158,7 @@ final class Handoff {
     }
 
     private void compare(long now, Outbox out) {
-        Member next = table.size() == 0 ? null : partners.pickExcept(unfit);
+        Member next = table.size() == 0 ? null : pickHeir();
         if (next == null) {
             // Members that all leave together have given each other what they could.
             end(table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
@@ -156,10 +166,22 @@ final class Handoff {
         }
         step = Step.COMPARING;
         asked = true;
-        heir = next;
+        Member successor = Objects.requireNonNull(membership).successor(next, now);
+        heir = successor == null ? next : successor;
         stream = 0;
         comparedAt = now;
-        exchange.inspect(next, overStream, this::onCompared, now, out);
+        // This node ignores the packets of a process that it does not list.
+        exchange.inspect(heir, overStream || successor != null, this::onCompared, now, out);
+    }
+
+    private @Nullable Member pickHeir() {
+        tried.addAll(unfit);
+        Member untried = partners.pickExcept(tried);
+        if (untried != null) {
+            return untried;
+        }
+        tried.clear();
+        return partners.pickExcept(unfit);
     }
 
     private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {

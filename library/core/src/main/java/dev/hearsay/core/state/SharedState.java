@@ -8,6 +8,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.state.Merging.Outcome;
 import java.util.ArrayList;
@@ -302,10 +303,11 @@ public final class SharedState {
     /**
      * Gives this node's entries to a member that stays, before a leave. {@link Event.StateHandedOff} follows.
      *
+     * @param membership knows of processes that have replaced members, and are not listed yet
      * @param limitNanos how long that may take, even if it makes progress
      */
-    public void handOff(long limitNanos, long now, Outbox out) {
-        handoff.begin(limitNanos, now, out);
+    public void handOff(Membership membership, long limitNanos, long now, Outbox out) {
+        handoff.begin(membership, limitNanos, now, out);
     }
 
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {

@@ -239,7 +239,7 @@ public final class NodeSharedState implements State, Feature {
      */
     public void handOff(long atMostNanos, Runnable then) {
         afterHandoff.add(then);
-        context.loop().turn((node, now, out) -> node.state().handOff(atMostNanos, now, out));
+        context.loop().turn((node, now, out) -> node.handOffState(atMostNanos, now, out));
     }
 
     private void logQuarantined(Quarantine.Quarantined what) {

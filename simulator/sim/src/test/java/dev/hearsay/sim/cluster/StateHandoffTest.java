@@ -38,6 +38,19 @@ class StateHandoffTest {
         clusters.crash(node);
     }
 
+    private static List<Event> handoffs(SimulatedClusters clusters) {
+        List<Event> told = new ArrayList<>();
+        clusters.simulation().listen(new Simulation.Listener() {
+            @Override
+            public void onEvent(SimNode node, Event event) {
+                if (event instanceof Event.StateHandedOff) {
+                    told.add(event);
+                }
+            }
+        });
+        return told;
+    }
+
     @SimulatedTest(nodes = 7, seeds = 3, loss = 0.05)
     void all_writes_of_short_jobs_arrive(SimulatedClusters clusters) {
         clusters.network(Network.lan().withLoss(0.05).withBandwidth(1_250_000));
@@ -70,6 +83,19 @@ class StateHandoffTest {
         assertEquals(1500, map(clusters, 0).size());
     }
 
+    @SimulatedTest(nodes = 8, seeds = 20)
+    void a_leave_finds_the_one_member_that_answers(SimulatedClusters clusters) {
+        List<Event> told = handoffs(clusters.joinAll(MINUTE));
+        for (int node = 2; node < 8; node++) {
+            clusters.isolate(node);
+        }
+        write(clusters, 1, 7);
+
+        clusters.await(clusters.cluster(1).leave(), MINUTE);
+
+        assertEquals(List.of(new Event.StateHandedOff(true, 0)), told);
+    }
+
     @SimulatedTest(nodes = 3, seeds = 5)
     void a_whole_cluster_leaves_without_waiting(SimulatedClusters clusters) {
         write(clusters.joinAll(MINUTE), 0, 10);
@@ -94,15 +120,7 @@ class StateHandoffTest {
 
     @SimulatedTest(nodes = 3, seeds = 3)
     void a_member_that_is_cut_off_leaves_in_time_and_tells_what_it_takes_with_it(SimulatedClusters clusters) {
-        List<Event> told = new ArrayList<>();
-        clusters.simulation().listen(new Simulation.Listener() {
-            @Override
-            public void onEvent(SimNode node, Event event) {
-                if (event instanceof Event.StateHandedOff) {
-                    told.add(event);
-                }
-            }
-        });
+        List<Event> told = handoffs(clusters);
         write(clusters.joinAll(MINUTE).isolate(2), 2, 7);
 
         clusters.await(clusters.cluster(2).leave(), Duration.ofSeconds(25));
