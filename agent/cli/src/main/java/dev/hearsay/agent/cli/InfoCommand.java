@@ -10,7 +10,6 @@ import java.io.PrintStream;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code hearsay info}. */
 @Command(
@@ -23,19 +22,9 @@ import picocli.CommandLine.Option;
             ""
         },
         footer = {"", "Examples:", "  hearsay info", "  hearsay info -format=json"})
-final class InfoCommand extends ClientCommand {
-    @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
-    private boolean json;
-
+final class InfoCommand extends FormattedCommand {
     InfoCommand(PrintStream out, PrintStream err) {
         super(out, err);
-    }
-
-    @Override
-    void check() throws UsageException {
-        json = FlagValues.json(formatFlag);
     }
 
     @Override

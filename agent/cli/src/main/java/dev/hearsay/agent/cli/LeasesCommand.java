@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
 
 /** {@code hearsay leases}. */
 @Command(
@@ -26,19 +25,9 @@ import picocli.CommandLine.Option;
             ""
         },
         footer = {"", "Exits with 1 if the agent names voters, and no majority of them can vote."})
-final class LeasesCommand extends ClientCommand {
-    @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
-    private boolean json;
-
+final class LeasesCommand extends FormattedCommand {
     LeasesCommand(PrintStream out, PrintStream err) {
         super(out, err);
-    }
-
-    @Override
-    void check() throws UsageException {
-        json = FlagValues.json(formatFlag);
     }
 
     @Override

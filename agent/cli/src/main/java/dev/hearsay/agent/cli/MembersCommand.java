@@ -37,36 +37,34 @@ import picocli.CommandLine.Option;
             "  hearsay members -tag role=web -name='eu-.*'",
             "  hearsay members -format=json -rpc-addr=127.0.0.2:7373"
         })
-final class MembersCommand extends ClientCommand {
+final class MembersCommand extends FormattedCommand {
     @Option(
             names = "-detailed",
             description =
                     "Also shows protocol versions, who is under suspicion (text only) or restarts, and capabilities.")
     private boolean detailedFlag;
 
-    @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
-    @Option(names = "-name", paramLabel = "REGEXP", description = "Only members whose name matches.")
+    @Option(names = "-name", order = 11, paramLabel = "REGEXP", description = "Only members whose name matches.")
     private String nameFlag = "";
 
     @Option(
             names = "-role",
+            order = 12,
             paramLabel = "REGEXP",
             description = "Only members whose tag 'role' matches. The same as -tag role=REGEXP.")
     private String roleFlag = "";
 
-    @Option(names = "-status", paramLabel = "REGEXP", description = "Only members whose status matches.")
+    @Option(names = "-status", order = 13, paramLabel = "REGEXP", description = "Only members whose status matches.")
     private String statusFlag = "";
 
     @Option(
             names = "-tag",
+            order = 14,
             paramLabel = "KEY=REGEXP",
             description = "Only members whose tag KEY matches. May be repeated: all must match.")
     private final List<String> tagFlag = new ArrayList<>();
 
     private Map<String, String> tagFilter = Map.of();
-    private boolean json;
 
     MembersCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -78,7 +76,7 @@ final class MembersCommand extends ClientCommand {
         if (!roleFlag.isEmpty()) {
             tagFilter.put("role", roleFlag);
         }
-        json = FlagValues.json(formatFlag);
+        super.check();
     }
 
     @Override

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Exits with 1 if no member takes part."
         })
-final class PartitionsCommand extends ClientCommand {
+final class PartitionsCommand extends FormattedCommand {
     @Option(
             names = "-among",
             paramLabel = "TAG=REGEXP",
@@ -85,9 +85,6 @@ final class PartitionsCommand extends ClientCommand {
     @Option(names = "-detailed", description = "Also lists every partition with its owners.")
     private boolean detailedFlag;
 
-    @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
     @Parameters(
             arity = "0..*",
             paramLabel = "KEY",
@@ -95,7 +92,6 @@ final class PartitionsCommand extends ClientCommand {
     private final List<String> words = new ArrayList<>();
 
     private PartitionSettings settings = PartitionSettings.DEFAULT;
-    private boolean json;
 
     PartitionsCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -112,7 +108,7 @@ final class PartitionsCommand extends ClientCommand {
         set(PartitionOption.ZONE_TAG, zoneTagFlag);
         set(PartitionOption.WEIGHT_TAG, weightTagFlag);
         set(PartitionOption.KEY_HASH, keyHashFlag);
-        json = FlagValues.json(formatFlag);
+        super.check();
     }
 
     private void set(PartitionOption option, String text) throws UsageException {

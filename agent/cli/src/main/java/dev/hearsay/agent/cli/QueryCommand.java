@@ -37,15 +37,13 @@ import picocli.CommandLine.Parameters;
             "  hearsay query -tag role=web -timeout=5s uptime",
             "  hearsay query -node=web-1 -node=web-2 -format=json tail /var/log/syslog"
         })
-final class QueryCommand extends ClientCommand {
-    @Option(names = "-format", paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
-    @Option(names = "-node", paramLabel = "NAME", description = "Asks only this member. May be repeated.")
+final class QueryCommand extends FormattedCommand {
+    @Option(names = "-node", order = 11, paramLabel = "NAME", description = "Asks only this member. May be repeated.")
     private final List<String> nodeFlag = new ArrayList<>();
 
     @Option(
             names = "-tag",
+            order = 12,
             paramLabel = "KEY=REGEXP",
             description =
                     "Asks only members whose tag KEY contains a match of the expression. May be repeated: all must match.")
@@ -53,16 +51,21 @@ final class QueryCommand extends ClientCommand {
 
     @Option(
             names = "-timeout",
+            order = 13,
             paramLabel = "TIME",
             description =
                     "How long to wait for answers, such as 5s. Default: a few seconds, depending on the cluster's size.")
     private String timeoutFlag = "0";
 
-    @Option(names = "-no-ack", description = "Members only answer the query, without acknowledging it first.")
+    @Option(
+            names = "-no-ack",
+            order = 14,
+            description = "Members only answer the query, without acknowledging it first.")
     private boolean noAckFlag;
 
     @Option(
             names = "-relay-factor",
+            order = 15,
             paramLabel = "N",
             description =
                     "Sends each answer also through this many other members, in case a path is broken. Default: 0.")
@@ -76,7 +79,6 @@ final class QueryCommand extends ClientCommand {
     private final List<String> words = new ArrayList<>();
 
     private QueryRequest request = QueryRequest.named("");
-    private boolean json;
 
     QueryCommand(PrintStream out, PrintStream err) {
         super(out, err);
@@ -90,7 +92,7 @@ final class QueryCommand extends ClientCommand {
     @Override
     void check() throws UsageException {
         FlagValues.nameAndPayload("query", words);
-        json = FlagValues.json(formatFlag);
+        super.check();
         request = new QueryRequest(
                 words.get(0),
                 Bytes.of((words.size() > 1 ? words.get(1) : "").getBytes(StandardCharsets.UTF_8)),

@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
 /**
  * A command about shared state, messages or services. Its first word is a verb, and the others are the verb's
  * arguments.
  */
-abstract class SharedCommand extends ClientCommand {
+abstract class SharedCommand extends FormattedCommand {
     /**
      * A verb of the command.
      *
@@ -41,12 +40,8 @@ abstract class SharedCommand extends ClientCommand {
         }
     }
 
-    @Option(names = "-format", order = 10, paramLabel = "text|json", description = "How to print. Default: text.")
-    private String formatFlag = "text";
-
     private final String name;
     private final List<Verb> verbs;
-    boolean json;
     private Verb verb = Verb.of("", "", "");
     private List<String> args = List.of();
 
@@ -95,7 +90,7 @@ abstract class SharedCommand extends ClientCommand {
 
     @Override
     final void check() throws UsageException {
-        json = FlagValues.json(formatFlag);
+        super.check();
         List<String> words = words();
         String first = words.isEmpty() ? "" : words.get(0);
         Verb written = find(first);
