@@ -45,12 +45,8 @@ final class CounterCommand extends SharedCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words);
         String text = arg(1);
         if (!text.isEmpty()) {
             try {

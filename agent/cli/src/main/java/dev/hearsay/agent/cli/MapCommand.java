@@ -66,17 +66,8 @@ final class MapCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    String implied() {
-        return "list";
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words, "list");
         only("-ttl", !ttlFlag.isEmpty(), "put");
         fileOnly("put");
         timeToLive = timeToLive(ttlFlag);

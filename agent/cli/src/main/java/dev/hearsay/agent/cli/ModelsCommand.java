@@ -17,7 +17,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -66,17 +65,8 @@ final class ModelsCommand extends SharedCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    @Nullable String implied() {
-        return "list";
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words, "list");
         only("-member", !memberFlag.isEmpty(), "save");
         if (verb().equals("save")) {
             BackupTransfer.check(arg(1));

@@ -52,7 +52,12 @@ import picocli.CommandLine.Parameters;
             "  hearsay peer inspect /ip4/127.0.0.1/tcp/4001"
         })
 final class PeerCommand extends CliCommand {
-    private static final List<String> VERBS = List.of("sub", "pub", "seed", "inspect", "id");
+    private static final List<Verb> VERBS = List.of(
+            Verb.of("sub", "TOPIC", ""),
+            Verb.of("pub", "TOPIC TEXT", ""),
+            Verb.of("seed", "", ""),
+            Verb.of("inspect", "ADDRESS", ""),
+            Verb.of("id", "", ""));
     private static final String NONE = "none";
     private static final String OWN_LINE = "] hearsay: ";
     private static final int SEED_CONNECTIONS = 1000;
@@ -129,17 +134,20 @@ final class PeerCommand extends CliCommand {
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
+    private Verb verb = Verb.NONE;
+
     PeerCommand(PrintStream out, PrintStream err) {
         super(out, err);
     }
 
     @Override
     public Integer call() throws UsageException, InterruptedException {
-        checkWords();
+        verb = Verb.choose("peer", VERBS, words, null);
+        verb.arguments("peer", words, !file.isEmpty());
         checkFlags();
         PeerPrinter printer = new PeerPrinter(out, err, FlagValues.json(format));
         try {
-            if (verb().equals("id")) {
+            if (verb.name().equals("id")) {
                 printer.id(Identity.loadOrCreate(FlagValues.read("-key", key, Path::of))
                         .peerId());
                 return 0;
@@ -155,42 +163,18 @@ final class PeerCommand extends CliCommand {
         Duration timeout =
                 timeoutFlag.isEmpty() ? Duration.ofSeconds(10) : FlagValues.duration("-timeout", timeoutFlag);
         long messages = count.isEmpty() ? Long.MAX_VALUE : FlagValues.number("-count", count, 1, Integer.MAX_VALUE);
-        byte[] message = verb().equals("pub") ? message() : new byte[0];
+        byte[] message = verb.name().equals("pub") ? message() : new byte[0];
         Peer.Builder builder = builder();
         showWarnings();
         try (Peer peer = builder.start()) {
             PeerSession session = new PeerSession(peer, printer, explain);
-            return switch (verb()) {
+            return switch (verb.name()) {
                 case "sub" -> session.subscribe(topic(peer).join(), messages);
                 case "pub" ->
                     session.publish(topic(peer).publishTimeout(timeout).join(), message);
                 case "seed" -> session.seed();
                 default -> session.inspect(Multiaddr.parse(words.get(1)), timeout);
             };
-        }
-    }
-
-    private String verb() {
-        return words.get(0);
-    }
-
-    private void checkWords() throws UsageException {
-        if (words.isEmpty() || !VERBS.contains(verb())) {
-            String what = words.isEmpty() ? "what to do must be given" : "there is no 'peer " + verb() + "'";
-            throw new UsageException(what + ": " + String.join(", ", VERBS));
-        }
-        List<String> wanted = switch (verb()) {
-            case "sub" -> List.of("TOPIC");
-            case "pub" -> file.isEmpty() ? List.of("TOPIC", "TEXT") : List.of("TOPIC");
-            case "inspect" -> List.of("ADDRESS");
-            default -> List.of();
-        };
-        int given = words.size() - 1;
-        if (given != wanted.size()) {
-            throw new UsageException("'peer " + verb() + "' takes "
-                    + (wanted.isEmpty() ? "no words" : String.join(" ", wanted)) + ", not " + given
-                    + (given == 1 ? " word" : " words")
-                    + (given > wanted.size() && !wanted.isEmpty() ? "; quote one that has spaces" : ""));
         }
     }
 
@@ -206,22 +190,23 @@ final class PeerCommand extends CliCommand {
         only("-timeout", !timeoutFlag.isEmpty(), "pub", "inspect");
         only("-count", !count.isEmpty(), "sub");
         only("-explain", explain, "sub", "pub", "seed");
-        if (verb().equals("id") && key.isEmpty()) {
+        if (verb.name().equals("id") && key.isEmpty()) {
             throw new UsageException("-key must be given, as -key=peer.key; a missing file is made");
         }
         boolean listens = !listen.isEmpty() && !isNone("-listen", listen);
-        if (verb().equals("seed") && !listen.isEmpty() && !listens) {
+        if (verb.name().equals("seed") && !listen.isEmpty() && !listens) {
             throw new UsageException("a seed must listen, as with -listen=/ip4/0.0.0.0/tcp/4001");
         }
-        if ((verb().equals("sub") || verb().equals("pub")) && seeds.isEmpty() && addressBook.isEmpty() && !listens) {
+        if ((verb.name().equals("sub") || verb.name().equals("pub"))
+                && seeds.isEmpty()
+                && addressBook.isEmpty()
+                && !listens) {
             throw new UsageException("-seed or -listen must be given, as -seed=/ip4/192.0.2.7/tcp/4001");
         }
     }
 
     private void only(String flag, boolean given, String... verbs) throws UsageException {
-        if (given && !List.of(verbs).contains(verb())) {
-            throw new UsageException(flag + " belongs to 'peer " + String.join("' and 'peer ", verbs) + "'");
-        }
+        verb.only("peer", flag, given, verbs);
     }
 
     private static boolean isNone(String flag, List<String> values) throws UsageException {
@@ -252,7 +237,7 @@ final class PeerCommand extends CliCommand {
         if (mplex) {
             builder.mplex();
         }
-        return verb().equals("seed") ? builder.actAsSeed().maxConnections(SEED_CONNECTIONS) : builder;
+        return verb.name().equals("seed") ? builder.actAsSeed().maxConnections(SEED_CONNECTIONS) : builder;
     }
 
     private static void each(String flag, List<String> values, Function<String, Peer.Builder> setter)
@@ -264,10 +249,10 @@ final class PeerCommand extends CliCommand {
 
     /** A seed can only pass on the address of a subscriber that listens, so one does by default. */
     private List<String> listenAddresses() {
-        if (!listen.isEmpty() || verb().equals("pub") || verb().equals("inspect")) {
+        if (!listen.isEmpty() || verb.name().equals("pub") || verb.name().equals("inspect")) {
             return listen;
         }
-        if (verb().equals("seed")) {
+        if (verb.name().equals("seed")) {
             return List.of("/ip4/0.0.0.0/tcp/4001");
         }
         boolean local = !seeds.isEmpty()

@@ -61,12 +61,8 @@ final class RegisterCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words);
         only("-ttl", !ttlFlag.isEmpty(), "set");
         fileOnly("set");
         timeToLive = timeToLive(ttlFlag);

@@ -63,17 +63,13 @@ final class RequestCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return Stream.concat(Stream.of(UNNAMED.name()), words.stream()).toList();
-    }
-
-    @Override
     int maxValueBytes() {
         return Request.MAX_BYTES;
     }
 
     @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(Stream.concat(Stream.of(UNNAMED.name()), words.stream()).toList());
         if (valueByFlag() && args().size() > 2) {
             throw new UsageException("give the payload either as BYTES or with -file");
         }

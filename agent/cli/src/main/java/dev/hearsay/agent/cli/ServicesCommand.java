@@ -190,17 +190,8 @@ final class ServicesCommand extends SharedCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    String implied() {
-        return "list";
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words, "list");
         refuseEmptyValues();
         Map<String, String> flags = registerFlags();
         for (String flag : flags.keySet()) {

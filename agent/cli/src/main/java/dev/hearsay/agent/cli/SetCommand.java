@@ -69,12 +69,8 @@ final class SetCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words);
         only("-ttl", !ttlFlag.isEmpty(), "add");
         fileOnly("contains", "add", "remove");
         timeToLive = timeToLive(ttlFlag);

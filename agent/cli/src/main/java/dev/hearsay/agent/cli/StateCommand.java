@@ -102,12 +102,8 @@ final class StateCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words);
         only("-member", !memberFlag.isEmpty(), "list", "get");
         only("-type", !typeFlag.isEmpty(), "list", "watch");
         only("-name", !nameFlag.isEmpty(), "watch");

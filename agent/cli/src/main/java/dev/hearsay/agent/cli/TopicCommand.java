@@ -88,16 +88,6 @@ final class TopicCommand extends ValueCommand {
     }
 
     @Override
-    List<String> words() {
-        return words;
-    }
-
-    @Override
-    @Nullable String implied() {
-        return words.size() == 1 ? "follow" : null;
-    }
-
-    @Override
     boolean valueByFlag() {
         return linesFlag || super.valueByFlag();
     }
@@ -108,7 +98,8 @@ final class TopicCommand extends ValueCommand {
     }
 
     @Override
-    void read() throws UsageException {
+    void check() throws UsageException {
+        choose(words, words.size() == 1 ? "follow" : null);
         fileOnly("publish");
         only("-lines", linesFlag, "publish");
         only("-base64", base64Flag, "follow", "publish");

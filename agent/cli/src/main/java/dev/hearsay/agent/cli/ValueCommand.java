@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -171,5 +172,10 @@ abstract class ValueCommand extends SharedCommand {
         } else if (!rows.isEmpty()) {
             out.println(Columns.align(rows));
         }
+    }
+
+    /** Parses the time to live; zero, for none, if the flag was not given. */
+    static Duration timeToLive(String ttl) throws UsageException {
+        return ttl.isEmpty() ? Duration.ZERO : FlagValues.duration("-ttl", ttl);
     }
 }
