@@ -75,7 +75,7 @@ final class AgentCommand extends CliCommand {
             }
             settings = source.read();
         } catch (ConfigException e) {
-            throw new UsageException(String.join("\nError: ", e.mistakes()));
+            throw new UsageException(e);
         }
         return new Agent(settings, source, out, err).run();
     }

@@ -17,7 +17,7 @@ public final class FlagValues {
     private FlagValues() {}
 
     /** Reads a value, and names the flag with the rule that it breaks: the message of an {@link IllegalArgumentException}. */
-    static <T> T read(String flag, String text, Function<String, T> reader) throws UsageException {
+    public static <T> T read(String flag, String text, Function<String, T> reader) throws UsageException {
         try {
             return reader.apply(text);
         } catch (IllegalArgumentException e) {

@@ -134,11 +134,7 @@ final class LabCommand extends CliCommand {
 
     private LabServer start() throws UsageException, IOException {
         if (address != null) {
-            try {
-                return LabServer.start(HostPort.parse(address, PORT).resolved());
-            } catch (IllegalArgumentException e) {
-                throw UsageException.invalid("-http-addr", address, String.valueOf(e.getMessage()));
-            }
+            return LabServer.start(FlagValues.resolved("-http-addr", address, PORT));
         }
         try {
             return LabServer.start(new HostPort(LOOPBACK, PORT).resolved());

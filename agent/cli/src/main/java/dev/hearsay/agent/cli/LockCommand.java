@@ -128,7 +128,7 @@ final class LockCommand extends ClientCommand {
     @Override
     int run(RpcClient agent) throws IOException {
         LeaseClient leases = new LeaseClient(agent);
-        DaemonThreads.named("lock").newThread(() -> follow(leases)).start();
+        DaemonThreads.start("lock", () -> follow(leases));
         var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
         try (GuardedProcess process = new GuardedProcess()) {

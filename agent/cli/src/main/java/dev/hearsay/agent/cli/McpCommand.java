@@ -56,9 +56,7 @@ final class McpCommand extends ProjectCommand {
         CompletableFuture<Board> board = new CompletableFuture<>();
         CompletableFuture<Void> ended = new CompletableFuture<>();
         // The client's handshake is answered while the member starts.
-        DaemonThreads.named("mcp-in")
-                .newThread(() -> serve(new Tools(board, project::relative, readOnlyFlag), ended))
-                .start();
+        DaemonThreads.start("mcp-in", () -> serve(new Tools(board, project::relative, readOnlyFlag), ended));
         try (ProjectMember member = start(project, project.label())) {
             board.complete(member.board());
             Signals.listen(name -> ended.complete(null));

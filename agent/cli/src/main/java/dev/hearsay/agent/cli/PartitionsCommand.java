@@ -1,10 +1,10 @@
 package dev.hearsay.agent.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.PartitionOption;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.PartitionsBody;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;
@@ -130,7 +130,7 @@ final class PartitionsCommand extends FormattedCommand {
                 members.stream().map(PartitionsCommand::candidate).toList(), settings);
         PartitionsBody body = PartitionsBody.of(map, words, detailedFlag);
         if (json) {
-            out.println(GoJson.show(new ObjectMapper().readValue(Json.bytes(body), Object.class)));
+            out.println(GoJson.show(JsonValues.read(Json.bytes(body))));
         }
         if (map.members().isEmpty()) {
             err.println("No member takes part: an owner must be alive, match -among, and weigh more than 0");

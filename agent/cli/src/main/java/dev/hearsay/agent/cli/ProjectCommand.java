@@ -122,7 +122,7 @@ abstract class ProjectCommand extends PlainCommand {
         try (ConsoleLog log = ConsoleLog.start(ring, () -> level, err)) {
             return run(Project.of(Path.of(projectFlag)));
         } catch (ConfigException e) {
-            throw new UsageException(String.join("\nError: ", e.mistakes()));
+            throw new UsageException(e);
         } catch (FileSystemException e) {
             String reason = e.getReason() == null ? "this user cannot create or write it" : e.getReason();
             return fail("cannot use " + e.getFile() + " (" + reason + "). Mend that, or choose another -data-dir");

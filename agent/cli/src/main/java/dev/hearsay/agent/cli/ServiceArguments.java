@@ -39,7 +39,7 @@ final class ServiceArguments {
             }
             return read;
         } catch (ConfigException e) {
-            throw new UsageException(String.join("\nError: ", e.mistakes()));
+            throw new UsageException(e);
         }
     }
 

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -155,12 +156,12 @@ public final class Demo {
         DemoView.Sighting first = about(view, victim, began).get(0);
         String accuser = first.by().isEmpty() ? first.observer() : first.by();
         screen.line(at(first, began) + "  " + accuser + " noticed first: its probe of " + victim.name() + " failed.");
-        await("all to suspect " + victim.name(), v -> told(v, survivors, victim, "suspect", began));
+        await("all to suspect " + victim.name(), v -> told(survivors, victim, "suspect", began));
         tell(survivors, victim, "suspect", "suspects *", began);
         await("all to give up " + victim.name(), v -> agree(v, survivors, List.of(victim), "failed"));
         tell(survivors, victim, "failed", "gives up *", began);
-        screen.line(at(last(view.since(began), victim, "failed"), began) + "  All " + survivors.size()
-                + " survivors see " + victim.name() + " failed: it did not refute in time.");
+        screen.line(at(last(victim, "failed", began), began) + "  All " + survivors.size() + " survivors see "
+                + victim.name() + " failed: it did not refute in time.");
         screen.snapshot();
     }
 
@@ -182,10 +183,9 @@ public final class Demo {
         long began = System.nanoTime();
         leaver.leave();
         await("all to see " + leaver.name() + " left", v -> agree(v, rest, List.of(leaver), "left"));
-        boolean suspected = view.since(began).stream()
-                .anyMatch(x -> x.member().equals(leaver.name()) && x.status().equals("suspect"));
-        screen.line(at(last(view.since(began), leaver, "left"), began) + "  All " + rest.size() + " others see "
-                + leaver.name() + " left." + (suspected ? "" : " Nobody suspected it."));
+        boolean suspected = !sightings(leaver, "suspect", began).isEmpty();
+        screen.line(at(last(leaver, "left", began), began) + "  All " + rest.size() + " others see " + leaver.name()
+                + " left." + (suspected ? "" : " Nobody suspected it."));
         screen.snapshot();
     }
 
@@ -213,9 +213,8 @@ public final class Demo {
      * Prints a line for each survivor, in the order of their reports: "n4 suspects n3", "n1 suspects n3, told by n4".
      */
     private void tell(List<DemoAgent> survivors, DemoAgent about, String status, String verb, long began) {
-        for (DemoView.Sighting s : view.since(began)) {
-            boolean relevant = s.member().equals(about.name()) && s.status().equals(status);
-            if (relevant && names(survivors).contains(s.observer())) {
+        for (DemoView.Sighting s : sightings(about, status, began)) {
+            if (names(survivors).contains(s.observer())) {
                 String how = s.by().isEmpty() || s.by().equals(s.observer()) ? "" : ", told by " + s.by();
                 screen.line(at(s, began) + "    " + s.observer() + " " + verb.replace("*", about.name()) + how);
             }
@@ -228,9 +227,8 @@ public final class Demo {
                 .toList();
     }
 
-    private static boolean told(DemoView view, List<DemoAgent> observers, DemoAgent about, String status, long began) {
-        List<String> heard = view.since(began).stream()
-                .filter(s -> s.member().equals(about.name()) && s.status().equals(status))
+    private boolean told(List<DemoAgent> observers, DemoAgent about, String status, long began) {
+        List<String> heard = sightings(about, status, began).stream()
                 .map(DemoView.Sighting::observer)
                 .toList();
         // An agent that hears "failed" before "suspect" never reports the suspicion.
@@ -245,11 +243,14 @@ public final class Demo {
                         .allMatch(m -> view.belief(o.name(), m.name()).equals(status)));
     }
 
-    private static DemoView.Sighting last(List<DemoView.Sighting> sightings, DemoAgent about, String status) {
-        return sightings.stream()
-                .filter(s -> s.member().equals(about.name()) && s.status().equals(status))
-                .max(Comparator.comparingLong(DemoView.Sighting::nanos))
-                .orElseThrow();
+    private DemoView.Sighting last(DemoAgent about, String status, long began) {
+        return Collections.max(sightings(about, status, began), Comparator.comparingLong(DemoView.Sighting::nanos));
+    }
+
+    private List<DemoView.Sighting> sightings(DemoAgent member, String status, long began) {
+        return about(view, member, began).stream()
+                .filter(s -> s.status().equals(status))
+                .toList();
     }
 
     private void await(String what, Predicate<DemoView> condition) throws InterruptedException, DemoFailure {

@@ -104,11 +104,7 @@ final class SimValidateCommand extends SimTask {
     private List<Section> sections() throws UsageException {
         List<Section> sections = new ArrayList<>();
         for (String name : names) {
-            try {
-                sections.add(Validation.section(name));
-            } catch (IllegalArgumentException e) {
-                throw UsageException.invalid("-section", name, String.valueOf(e.getMessage()));
-            }
+            sections.add(FlagValues.read("-section", name, Validation::section));
         }
         return sections.isEmpty() ? Validation.sections() : sections;
     }
