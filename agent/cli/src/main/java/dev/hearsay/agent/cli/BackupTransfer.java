@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.BulkOutput;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.StateClient;
@@ -115,11 +116,7 @@ final class BackupTransfer {
      * Standard output that throws if it cannot be written. A {@link PrintStream} would let a truncated backup pass for
      * a whole one.
      */
-    private final class Checked extends OutputStream {
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
-        }
+    private final class Checked extends BulkOutput {
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.BulkOutput;
 import java.io.BufferedOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -49,17 +50,12 @@ public final class StandardOutput extends PrintStream {
     }
 
     /** Remembers the last failure. */
-    private static final class Telling extends OutputStream {
+    private static final class Telling extends BulkOutput {
         private final OutputStream to;
         private volatile String failure = "";
 
         Telling(OutputStream to) {
             this.to = to;
-        }
-
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
         }
 
         @Override

@@ -7,9 +7,7 @@ import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -46,7 +44,7 @@ final class RpcBackup {
 
     void export() throws RpcException, IOException {
         try {
-            replies.send(map("Entries", backup.exportTo(new Download()), "More", false));
+            replies.send(map("Entries", backup.exportTo(replies.download()), "More", false));
         } catch (IllegalStateException e) {
             throw new RpcException(String.valueOf(e.getMessage()));
         }
@@ -69,19 +67,6 @@ final class RpcBackup {
                 "Written", imported.written(),
                 "Unchanged", imported.unchanged(),
                 "Expired", imported.expired()));
-    }
-
-    /** Sends each write as a part; the backup's writer has a buffer. */
-    private final class Download extends OutputStream {
-        @Override
-        public void write(int b) throws IOException {
-            write(new byte[] {(byte) b}, 0, 1);
-        }
-
-        @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
-            replies.send(map("Data", Arrays.copyOfRange(bytes, offset, offset + length), "More", true));
-        }
     }
 
     /** Asks the client for each part. A failure of the connection is unchecked, to tell it from a refusal of the backup. */

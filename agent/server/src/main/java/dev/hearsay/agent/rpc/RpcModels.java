@@ -10,8 +10,6 @@ import dev.hearsay.learning.Models;
 import dev.hearsay.learning.SharedModel;
 import dev.hearsay.learning.Tensors;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -43,20 +41,7 @@ final class RpcModels {
 
     void fetch(RpcMap body, RpcState.Parts replies) throws RpcException, IOException {
         Tensors tensors = fetch(body.text("Name"), body.text("Member"));
-        tensors.writeTo(new OutputStream() {
-            @Override
-            public void write(int b) throws IOException {
-                write(new byte[] {(byte) b}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                for (int at = offset; at < offset + length; at += RpcState.PART_BYTES) {
-                    int end = Math.min(offset + length, at + RpcState.PART_BYTES);
-                    replies.send(map("Data", Arrays.copyOfRange(bytes, at, end), "More", true));
-                }
-            }
-        });
+        tensors.writeTo(replies.download());
         replies.send(map("Bytes", tensors.size(), "More", false));
     }
 

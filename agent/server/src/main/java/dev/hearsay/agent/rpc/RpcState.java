@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.BulkOutput;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
@@ -14,8 +15,10 @@ import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.state.KeyText;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -81,6 +84,19 @@ final class RpcState {
     /** Where the parts of a list go; may block. */
     interface Parts {
         void send(Map<String, @Nullable Object> part) throws IOException;
+
+        /** Returns a stream that sends each write at once, in one part or several. */
+        default OutputStream download() {
+            return new BulkOutput() {
+                @Override
+                public void write(byte[] bytes, int offset, int length) throws IOException {
+                    for (int at = offset; at < offset + length; at += PART_BYTES) {
+                        int end = Math.min(offset + length, at + PART_BYTES);
+                        send(map("Data", Arrays.copyOfRange(bytes, at, end), "More", true));
+                    }
+                }
+            };
+        }
     }
 
     /** Reads one thing: {@code Found}, {@code Values}, and of a counter {@code Number}. */

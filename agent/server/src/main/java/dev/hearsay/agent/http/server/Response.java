@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http.server;
 
+import dev.hearsay.agent.BulkOutput;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -12,13 +13,12 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 
 /** The answer to one request. Nothing is sent before the first flush or full buffer, so until then a refusal can replace it. */
-public final class Response extends OutputStream {
+public final class Response extends BulkOutput {
     /** A guess: most answers fit, and a slow client still shows progress. */
     private static final int BUFFER_BYTES = 32 << 10;
     /** A longer write leaves in slices of this size. A guess: few hand-overs to the event loop, each within the idle limit. */
@@ -73,11 +73,6 @@ public final class Response extends OutputStream {
         if (request.connection.isInputClosed()) {
             throw new IOException("the client has closed the connection");
         }
-    }
-
-    @Override
-    public void write(int b) throws IOException {
-        write(new byte[] {(byte) b}, 0, 1);
     }
 
     @Override
