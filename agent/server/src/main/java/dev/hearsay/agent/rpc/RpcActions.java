@@ -5,6 +5,7 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.LeasesBody;
+import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.IncomingQuery;
@@ -31,8 +32,6 @@ import org.slf4j.LoggerFactory;
 
 /** Carries out the commands that ask or change the cluster. Any thread; each call blocks until the command is done. */
 final class RpcActions {
-    /** Most addresses in one {@code join}. */
-    static final int MAX_SEEDS = 256;
     /** No command takes longer; those that wait for the network have bounds of their own well below. */
     static final long MAX_WAIT_SECONDS = 120;
 
@@ -119,11 +118,7 @@ final class RpcActions {
 
     /** Says goodbye to the cluster; returns when everybody could have heard. */
     void leave() throws RpcException {
-        LOG.info("Graceful leave triggered");
-        CompletableFuture<Void> left = cluster.leave();
-        // No limit here: the node hands over its writes as long as that makes progress.
-        left.exceptionally(failure -> null).join();
-        await(left);
+        await(MemberCommands.leave(cluster));
     }
 
     private Map<String, @Nullable Object> members(MemberFilter filter, boolean brief) throws RpcException {
@@ -145,8 +140,8 @@ final class RpcActions {
     }
 
     private Map<String, @Nullable Object> join(List<String> seeds, boolean replay) throws RpcException {
-        if (seeds.size() > MAX_SEEDS) {
-            throw new RpcException("Too many addresses: " + seeds.size() + ", at most " + MAX_SEEDS);
+        if (seeds.size() > MemberCommands.MAX_SEEDS) {
+            throw new RpcException("Too many addresses: " + seeds.size() + ", at most " + MemberCommands.MAX_SEEDS);
         }
         LOG.info("joining: {} replay: {}", seeds, replay);
         try {
@@ -160,8 +155,7 @@ final class RpcActions {
     }
 
     private Map<String, @Nullable Object> forceLeave(String name, boolean prune) throws RpcException {
-        LOG.info("Force leaving node: {}{}", name, prune ? " (prune)" : "");
-        if (!await(cluster.forceLeave(name, prune))) {
+        if (!await(MemberCommands.forceLeave(cluster, name, prune))) {
             LOG.warn("no member named '{}' is known; the intent is spread all the same", name);
         }
         return map();

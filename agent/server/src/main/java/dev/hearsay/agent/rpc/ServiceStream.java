@@ -1,12 +1,12 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.remote.InstanceChange;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +18,6 @@ import java.util.TreeSet;
  * nothing: a slow client skips states, but always gets the latest.
  */
 final class ServiceStream implements Runnable {
-    private record Key(String member, String id) {}
 
     private final Services services;
     private final String only;
@@ -74,25 +73,18 @@ final class ServiceStream implements Runnable {
     }
 
     private void sendChanges(String name) throws IOException {
-        Map<Key, ServiceInstance> before = new LinkedHashMap<>();
+        List<ServiceInstance> before;
         List<ServiceInstance> now;
         synchronized (this) {
             now = services.allInstances(name);
-            sent.getOrDefault(name, List.of()).forEach(instance -> before.put(key(instance), instance));
+            before = sent.getOrDefault(name, List.of());
             sent.compute(name, (any, former) -> now.isEmpty() ? null : now);
         }
-        for (ServiceInstance instance : now) {
-            if (!instance.equals(before.remove(key(instance)))) {
-                sink.send(SendQueue.Item.of(
-                        RpcServices.instance(instance, instance.status().text())));
-            }
+        for (InstanceChange change : InstanceChange.between(before, now)) {
+            ServiceInstance instance = change.instance();
+            String status =
+                    change.removed() ? ServiceClient.GONE : instance.status().text();
+            sink.send(SendQueue.Item.of(RpcServices.instance(instance, status)));
         }
-        for (ServiceInstance instance : before.values()) {
-            sink.send(SendQueue.Item.of(RpcServices.instance(instance, ServiceClient.GONE)));
-        }
-    }
-
-    private static Key key(ServiceInstance instance) {
-        return new Key(instance.member(), instance.service().id());
     }
 }

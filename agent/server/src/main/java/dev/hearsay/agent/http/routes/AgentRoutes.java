@@ -12,6 +12,7 @@ import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.node.runtime.Figures;
@@ -22,14 +23,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The routes about this agent: its description, health and tags, joining and leaving. */
 final class AgentRoutes {
-    /** Most addresses in one join. */
-    static final int MAX_SEEDS = 256;
 
     /** The metric that exists only while others have trouble reaching this agent. */
     private static final String ADVICE = "hearsay.reach_advice";
@@ -227,8 +225,8 @@ final class AgentRoutes {
 
     private void join(Call call) throws IOException, Problem {
         JoinBody wanted = call.body(JoinBody.class);
-        if (wanted.seeds().isEmpty() || wanted.seeds().size() > MAX_SEEDS) {
-            throw Problem.invalid("seeds", "must be 1 to " + MAX_SEEDS + " addresses");
+        if (wanted.seeds().isEmpty() || wanted.seeds().size() > MemberCommands.MAX_SEEDS) {
+            throw Problem.invalid("seeds", "must be 1 to " + MemberCommands.MAX_SEEDS + " addresses");
         }
         LOG.info("joining: {} replay: {}", wanted.seeds(), wanted.replay());
         try {
@@ -248,11 +246,7 @@ final class AgentRoutes {
     }
 
     private void leave(Call call) throws IOException, Problem {
-        LOG.info("Graceful leave triggered");
-        CompletableFuture<Void> left = cluster.leave();
-        // No limit here: the node hands over its writes as long as that makes progress.
-        left.exceptionally(failure -> null).join();
-        call.await(left);
+        call.await(MemberCommands.leave(cluster));
         try {
             call.reply(200, new LeftBody(true));
         } finally {

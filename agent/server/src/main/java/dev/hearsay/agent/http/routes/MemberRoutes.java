@@ -10,6 +10,7 @@ import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.node.text.HostPort;
@@ -22,12 +23,9 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The routes about members, as this agent sees them. */
 final class MemberRoutes {
-    private static final Logger LOG = LoggerFactory.getLogger("dev.hearsay.agent.commands");
     private static final Map<String, Comparator<ClusterMember>> ORDERS = Map.of(
             "name", Comparator.comparing(ClusterMember::name),
             "status", Comparator.comparing(ClusterMember::status).thenComparing(ClusterMember::name),
@@ -123,8 +121,7 @@ final class MemberRoutes {
     private void forceLeave(Call call) throws IOException, Problem {
         String name = call.path("name");
         ForceLeaveBody wanted = call.body(ForceLeaveBody.class);
-        LOG.info("Force leaving node: {}{}", name, wanted.prune() ? " (prune)" : "");
-        call.reply(200, new ForceLeftBody(call.await(cluster.forceLeave(name, wanted.prune()))));
+        call.reply(200, new ForceLeftBody(call.await(MemberCommands.forceLeave(cluster, name, wanted.prune()))));
     }
 
     private void history(Call call) throws IOException, Problem {

@@ -2,12 +2,12 @@ package dev.hearsay.agent.http.stream;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.InstanceBody;
+import dev.hearsay.agent.remote.InstanceChange;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,28 +49,18 @@ public final class ServiceFeed implements AutoCloseable {
     }
 
     private synchronized void compare(Services services, String name) {
-        Map<List<String>, ServiceInstance> before = new LinkedHashMap<>();
-        seen.getOrDefault(name, List.of()).forEach(instance -> before.put(key(instance), instance));
         List<ServiceInstance> now = services.allInstances(name);
-        for (ServiceInstance instance : now) {
-            ServiceInstance previous = before.remove(key(instance));
+        for (InstanceChange change : InstanceChange.between(seen.getOrDefault(name, List.of()), now)) {
+            ServiceInstance instance = change.instance();
+            ServiceInstance previous = change.previous();
             if (previous == null) {
-                publish("added", instance, null);
-            } else if (!previous.equals(instance) && !InstanceBody.of(previous).equals(InstanceBody.of(instance))) {
+                publish(change.removed() ? "removed" : "added", instance, null);
+            } else if (!InstanceBody.of(previous).equals(InstanceBody.of(instance))) {
                 // A change of the member's tags makes the instances differ, but not their bodies.
                 publish("changed", instance, previous.status().text());
             }
         }
-        before.values().forEach(instance -> publish("removed", instance, null));
-        if (now.isEmpty()) {
-            seen.remove(name);
-        } else {
-            seen.put(name, now);
-        }
-    }
-
-    private static List<String> key(ServiceInstance instance) {
-        return List.of(instance.member(), instance.service().id());
+        seen.compute(name, (any, former) -> now.isEmpty() ? null : now);
     }
 
     private void publish(String kind, ServiceInstance instance, @Nullable String previousStatus) {
