@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,18 +95,14 @@ final class RpcActions {
      * @throws RpcException if it is invalid
      */
     static QueryRequest question(RpcMap body) throws RpcException {
-        try {
-            return new QueryRequest(
-                    body.text("Name"),
-                    Bytes.of(body.bytes("Payload")),
-                    body.texts("FilterNodes"),
-                    new TreeMap<>(body.map("FilterTags").asTexts()),
-                    body.flag("RequestAck"),
-                    Duration.ofNanos(body.number("Timeout")),
-                    (int) Math.min(Integer.MAX_VALUE, body.number("RelayFactor")));
-        } catch (IllegalArgumentException e) {
-            throw new RpcException(String.valueOf(e.getMessage()));
-        }
+        return checked(() -> new QueryRequest(
+                body.text("Name"),
+                Bytes.of(body.bytes("Payload")),
+                body.texts("FilterNodes"),
+                new TreeMap<>(body.map("FilterTags").asTexts()),
+                body.flag("RequestAck"),
+                Duration.ofNanos(body.number("Timeout")),
+                (int) Math.min(Integer.MAX_VALUE, body.number("RelayFactor"))));
     }
 
     /** Answers a query of which the client was told; null for one that it was not, or that is over. */
@@ -244,13 +241,22 @@ final class RpcActions {
 
     /** Waits until it is done. */
     static <T> T await(CompletableFuture<T> future) throws RpcException {
-        try {
-            return future.get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new RpcException(reason(e));
-        } catch (TimeoutException e) {
+        if (!endsWithin(future, TimeUnit.SECONDS.toMillis(MAX_WAIT_SECONDS))) {
             future.cancel(false);
             throw new RpcException("Not done within " + MAX_WAIT_SECONDS + " s");
+        }
+        return future.join();
+    }
+
+    /** Waits for a future, and returns whether it has ended. Its failure becomes the client's error. */
+    static boolean endsWithin(CompletableFuture<?> future, long millis) throws RpcException {
+        try {
+            future.get(millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        } catch (ExecutionException e) {
+            throw new RpcException(reason(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RpcException("The agent is shutting down");
@@ -260,5 +266,13 @@ final class RpcActions {
     /** Returns a failure's message. */
     static String reason(Throwable failure) {
         return String.valueOf(Causes.unwrap(failure).getMessage());
+    }
+
+    static <T> T checked(Supplier<T> call) throws RpcException {
+        try {
+            return call.get();
+        } catch (IllegalArgumentException | IllegalStateException refused) {
+            throw new RpcException(String.valueOf(refused.getMessage()));
+        }
     }
 }

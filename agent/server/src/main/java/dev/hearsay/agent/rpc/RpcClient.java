@@ -183,10 +183,7 @@ public final class RpcClient implements AutoCloseable {
      * reply are kept for {@link #next}.
      */
     public void respond(long id, byte[] payload) throws IOException, RpcException {
-        long wanted = send(RpcCommand.RESPOND, map("ID", id, "Payload", payload.length == 0 ? null : payload));
-        while (!acknowledged(wanted)) {
-            early.add(required());
-        }
+        callBesideStream(RpcCommand.RESPOND, map("ID", id, "Payload", payload.length == 0 ? null : payload));
     }
 
     /** Makes all members accept the key, which is Base64. */
@@ -226,11 +223,8 @@ public final class RpcClient implements AutoCloseable {
 
     /** Asks for the log lines of a level and above, the remembered ones first; read them with {@link #next}. */
     public void monitor(String level) throws IOException, RpcException {
-        long wanted = send(RpcCommand.MONITOR, map("LogLevel", level));
         // Items of a stream that was asked for before may come first. None is lost: they wait for next().
-        while (!acknowledged(wanted)) {
-            early.add(required());
-        }
+        callBesideStream(RpcCommand.MONITOR, map("LogLevel", level));
     }
 
     /**
@@ -331,6 +325,15 @@ public final class RpcClient implements AutoCloseable {
         Map<String, @Nullable Object> header = map("Command", command.wireName(), "Seq", number);
         RpcEncoder.write(socket.getOutputStream(), header, command.hasRequestBody() ? body : null);
         return number;
+    }
+
+    /** Waits for the reply, and keeps the items of a stream that come before it. */
+    private void callBesideStream(RpcCommand command, Map<String, @Nullable Object> body)
+            throws IOException, RpcException {
+        long wanted = send(command, body);
+        while (!acknowledged(wanted)) {
+            early.add(required());
+        }
     }
 
     private RpcMap required() throws IOException {

@@ -12,11 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,14 +66,9 @@ final class RpcLock implements AutoCloseable {
     static RpcLock acquire(Leases leases, RpcMap body) throws RpcException {
         String name = body.text("Name");
         boolean once = body.flag("Try");
-        try {
-            if (body.flag("Claim")) {
-                return new RpcLock(leases, name, once ? leases.tryClaim(name) : leases.claim(List.of(name)));
-            }
-            return new RpcLock(leases, name, once ? leases.tryHold(name) : leases.hold(name));
-        } catch (IllegalArgumentException | IllegalStateException refused) {
-            throw new RpcException(String.valueOf(refused.getMessage()));
-        }
+        return RpcActions.checked(() -> body.flag("Claim")
+                ? new RpcLock(leases, name, once ? leases.tryClaim(name) : leases.claim(List.of(name)))
+                : new RpcLock(leases, name, once ? leases.tryHold(name) : leases.hold(name)));
     }
 
     /** Has the poll answered, once the one before it is. */
@@ -97,7 +90,7 @@ final class RpcLock implements AutoCloseable {
     }
 
     private Map<String, @Nullable Object> awaitChange() throws RpcException {
-        if (!awaitBriefly(outcome)) {
+        if (!RpcActions.endsWithin(outcome, POLL_MILLIS)) {
             return map("State", "waiting");
         }
         Grant grant = outcome.join().orElse(null);
@@ -105,7 +98,7 @@ final class RpcLock implements AutoCloseable {
             return map("State", "taken");
         }
         if (told) {
-            awaitBriefly(grant.ended());
+            RpcActions.endsWithin(grant.ended(), POLL_MILLIS);
         }
         told = true;
         Duration remaining = grant instanceof Lease lease ? lease.remaining() : CLAIM_PATIENCE;
@@ -114,21 +107,6 @@ final class RpcLock implements AutoCloseable {
         }
         keepUntil = System.nanoTime() + (grant instanceof Lease ? remaining : CLAIM_LINGER).toNanos();
         return map("Remaining", remaining.toNanos(), "State", "held", "Token", grant.token());
-    }
-
-    /** Returns whether the future is done. */
-    private static boolean awaitBriefly(CompletableFuture<?> future) throws RpcException {
-        try {
-            future.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new RpcException(RpcActions.reason(e));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new RpcException("The agent is shutting down");
-        }
     }
 
     Map<String, @Nullable Object> problem() throws RpcException {

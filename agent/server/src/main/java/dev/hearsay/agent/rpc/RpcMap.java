@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,22 +87,25 @@ public final class RpcMap {
 
     /** Returns the maps in the list of that name. */
     public List<RpcMap> maps(String name) {
-        List<RpcMap> maps = new ArrayList<>();
+        return elements(name, RpcMap.class);
+    }
+
+    /** Returns those elements of a list that have the type. */
+    <T> List<T> elements(String name, Class<T> type) {
+        List<T> elements = new ArrayList<>();
         for (Object each : list(name)) {
-            if (each instanceof RpcMap map) {
-                maps.add(map);
+            if (type.isInstance(each)) {
+                elements.add(type.cast(each));
             }
         }
-        return maps;
+        return elements;
     }
 
     /** Returns the texts in the list of that name. */
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
-        for (Object each : list(name)) {
-            if (each instanceof byte[] bytes) {
-                texts.add(text(bytes));
-            }
+        for (byte[] bytes : elements(name, byte[].class)) {
+            texts.add(text(bytes));
         }
         return texts;
     }
@@ -135,12 +139,9 @@ public final class RpcMap {
     /** Returns a form for people and for comparisons: keys in their order, byte strings as text. */
     @Override
     public String toString() {
-        StringBuilder out = new StringBuilder("{");
-        values.forEach((name, value) -> out.append(out.length() == 1 ? "" : ", ")
-                .append(name)
-                .append("=")
-                .append(show(value)));
-        return out.append("}").toString();
+        StringJoiner out = new StringJoiner(", ", "{", "}");
+        values.forEach((name, value) -> out.add(name + "=" + show(value)));
+        return out.toString();
     }
 
     private static String show(@Nullable Object value) {
@@ -148,11 +149,7 @@ public final class RpcMap {
             return '"' + text(bytes) + '"';
         }
         if (value instanceof List<?> list) {
-            StringBuilder out = new StringBuilder("[");
-            for (Object each : list) {
-                out.append(out.length() == 1 ? "" : ", ").append(show(each));
-            }
-            return out.append("]").toString();
+            return list.stream().map(each -> show(each)).toList().toString();
         }
         return String.valueOf(value);
     }

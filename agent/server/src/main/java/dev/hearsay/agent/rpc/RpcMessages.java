@@ -1,6 +1,7 @@
 package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcActions.await;
+import static dev.hearsay.agent.rpc.RpcActions.checked;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.api.Cluster;
@@ -9,7 +10,6 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.topic.Topic;
 import java.time.Duration;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,13 +63,5 @@ final class RpcMessages {
 
     private Topic<byte[]> topic(RpcMap body) {
         return cluster.topic(body.text("Name"));
-    }
-
-    private static <T> T checked(Supplier<T> call) throws RpcException {
-        try {
-            return call.get();
-        } catch (IllegalArgumentException | IllegalStateException refused) {
-            throw new RpcException(String.valueOf(refused.getMessage()));
-        }
     }
 }

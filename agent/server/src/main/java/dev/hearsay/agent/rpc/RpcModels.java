@@ -31,12 +31,9 @@ final class RpcModels {
     }
 
     Map<String, @Nullable Object> list(RpcMap body) throws RpcException {
-        try {
-            String name = body.text("Name");
-            return map("Json", Json.bytes(ModelsBody.of(Models.of(cluster), name.isEmpty() ? null : name, false)));
-        } catch (IllegalStateException e) {
-            throw new RpcException(String.valueOf(e.getMessage()));
-        }
+        String name = body.text("Name");
+        Models models = RpcActions.checked(() -> Models.of(cluster));
+        return map("Json", Json.bytes(ModelsBody.of(models, name.isEmpty() ? null : name, false)));
     }
 
     void fetch(RpcMap body, RpcState.Parts replies) throws RpcException, IOException {

@@ -139,7 +139,7 @@ final class RpcState {
     }
 
     /** Returns the place that the request names. A fact without a member is one of this agent's own. */
-    private Place place(StateType type, String member, StateRequest request) throws StateRequest.InvalidException {
+    private Place place(StateType type, String member, StateRequest request) {
         return switch (type) {
             case FACT -> {
                 Place own = states.ownFact(request.neededKey());
@@ -169,7 +169,7 @@ final class RpcState {
         }
     }
 
-    private Stream<Map<String, @Nullable Object>> items(StateRequest request) throws StateRequest.InvalidException {
+    private Stream<Map<String, @Nullable Object>> items(StateRequest request) {
         StateType type = request.type();
         String name = request.text("Collection");
         StateView view = state().snapshot();
@@ -183,7 +183,7 @@ final class RpcState {
             case MAP -> entries(view.map(name));
             case SET -> view.set(name).stream().map(each -> map("Key", each));
             case REGISTER -> view.register(name).stream().map(each -> map("Value", each));
-            case COUNTER -> throw new StateRequest.InvalidException("Type", "a counter has no items: state-get has it");
+            case COUNTER -> throw StateRequest.invalid("Type", "a counter has no items: state-get has it");
         };
     }
 
@@ -284,14 +284,14 @@ final class RpcState {
 
     /** The work for one request. */
     private interface Work<T> {
-        T done() throws RpcException, StateRequest.InvalidException;
+        T done() throws RpcException;
     }
 
     /** Does the work. A request that breaks a rule is counted, and the client is told which. */
     private <T> T refusing(Work<T> work) throws RpcException {
         try {
             return work.done();
-        } catch (StateRequest.InvalidException | IllegalArgumentException e) {
+        } catch (IllegalArgumentException e) {
             figures.stateRefused.incrementAndGet();
             throw new RpcException(String.valueOf(e.getMessage()));
         } catch (IllegalStateException e) {

@@ -52,12 +52,7 @@ final class RpcSubscriptions implements AutoCloseable {
         EventFilter filter = EventFilter.parse(body.text("Type"));
         refuseOneMore(seq);
         SendQueue queue = queue("rpc-stream", seq);
-        Cluster.Subscription subscription = context.cluster().listen(new Events(filter, queue, pending));
-        streams.put(seq, () -> {
-            subscription.close();
-            queue.stop();
-        });
-        return queue;
+        return register(seq, queue, context.cluster().listen(new Events(filter, queue, pending)));
     }
 
     /**
@@ -68,12 +63,7 @@ final class RpcSubscriptions implements AutoCloseable {
     SendQueue watchState(long seq, RpcMap body) throws RpcException {
         refuseOneMore(seq);
         SendQueue queue = new SendQueue("rpc-state-watch", sender(seq), context.figures().dropped, RpcState::gap);
-        Cluster.Subscription subscription = context.state().watch(new StateRequest(body), queue);
-        streams.put(seq, () -> {
-            subscription.close();
-            queue.stop();
-        });
-        return queue;
+        return register(seq, queue, context.state().watch(new StateRequest(body), queue));
     }
 
     /**
@@ -191,6 +181,14 @@ final class RpcSubscriptions implements AutoCloseable {
         streams.clear();
         queries.values().forEach(RpcQuery::cancel);
         stopMonitor();
+    }
+
+    private SendQueue register(long seq, SendQueue queue, Cluster.Subscription source) {
+        streams.put(seq, () -> {
+            source.close();
+            queue.stop();
+        });
+        return queue;
     }
 
     private void stopMonitor() {

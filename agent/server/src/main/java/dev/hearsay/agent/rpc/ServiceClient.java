@@ -7,6 +7,8 @@ import dev.hearsay.agent.service.DefinitionJson;
 import dev.hearsay.api.service.Registration;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a running agent about services, over its {@link RpcClient}, whose rules hold. {@code RpcServices} has the fields. */
 public final class ServiceClient {
@@ -31,50 +33,42 @@ public final class ServiceClient {
 
     /** Registers a service on the agent's member. */
     public void register(Registration registration) throws IOException, RpcException {
-        agent.call(
-                RpcCommand.SERVICES_WRITE,
-                map(
-                        "Operation",
-                        "register",
-                        "Definition",
-                        DefinitionJson.of(registration).toString()));
+        write("register", map("Definition", DefinitionJson.of(registration).toString()));
     }
 
     /** Removes a service. The agent refuses an unknown id. */
     public void deregister(String serviceId) throws IOException, RpcException {
-        agent.call(RpcCommand.SERVICES_WRITE, map("Operation", "deregister", "ID", serviceId));
+        write("deregister", map("ID", serviceId));
     }
 
     /** Adds a check. */
     public void addCheck(CheckDefinition check) throws IOException, RpcException {
-        agent.call(
-                RpcCommand.SERVICES_WRITE,
-                map(
-                        "Operation",
-                        "add-check",
-                        "Definition",
-                        DefinitionJson.of(check).toString()));
+        write("add-check", map("Definition", DefinitionJson.of(check).toString()));
     }
 
     /** Removes a check. The agent refuses an unknown id. */
     public void removeCheck(String checkId) throws IOException, RpcException {
-        agent.call(RpcCommand.SERVICES_WRITE, map("Operation", "remove-check", "ID", checkId));
+        write("remove-check", map("ID", checkId));
     }
 
     /** Begins maintenance of a service, or of the whole member if the id is empty. */
     public void beginMaintenance(String serviceId, String reason) throws IOException, RpcException {
-        agent.call(RpcCommand.SERVICES_WRITE, map("Operation", "begin-maintenance", "ID", serviceId, "Reason", reason));
+        write("begin-maintenance", map("ID", serviceId, "Reason", reason));
     }
 
     /** Ends that maintenance. */
     public void endMaintenance(String serviceId) throws IOException, RpcException {
-        agent.call(RpcCommand.SERVICES_WRITE, map("Operation", "end-maintenance", "ID", serviceId));
+        write("end-maintenance", map("ID", serviceId));
     }
 
     /** Sets the status of a TTL check. */
     public void report(String checkId, String status, String output) throws IOException, RpcException {
-        agent.call(
-                RpcCommand.SERVICES_WRITE,
-                map("Operation", "report", "ID", checkId, "Status", status, "Output", output));
+        write("report", map("ID", checkId, "Status", status, "Output", output));
+    }
+
+    private void write(String operation, Map<String, @Nullable Object> fields) throws IOException, RpcException {
+        Map<String, @Nullable Object> body = map("Operation", operation);
+        body.putAll(fields);
+        agent.call(RpcCommand.SERVICES_WRITE, body);
     }
 }

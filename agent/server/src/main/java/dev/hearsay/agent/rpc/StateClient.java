@@ -10,7 +10,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -176,17 +175,7 @@ public final class StateClient {
 
     private Found get(Map<String, @Nullable Object> body) throws IOException, RpcException {
         RpcMap reply = agent.call(RpcCommand.STATE_GET, body);
-        return new Found(reply.flag("Found"), values(reply), reply.number("Number"));
-    }
-
-    private static List<byte[]> values(RpcMap reply) {
-        List<byte[]> values = new ArrayList<>();
-        for (Object each : reply.raw("Values") instanceof List<?> list ? list : List.of()) {
-            if (each instanceof byte[] bytes) {
-                values.add(bytes);
-            }
-        }
-        return values;
+        return new Found(reply.flag("Found"), reply.elements("Values", byte[].class), reply.number("Number"));
     }
 
     private Written write(String operation, Map<String, @Nullable Object> fields) throws IOException, RpcException {

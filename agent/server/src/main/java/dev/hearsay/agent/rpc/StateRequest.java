@@ -1,5 +1,6 @@
 package dev.hearsay.agent.rpc;
 
+import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import java.time.Duration;
@@ -57,7 +58,7 @@ final class StateRequest {
     }
 
     /** Reads the field {@code Operation}, which must be there. */
-    Operation operation() throws InvalidException {
+    Operation operation() {
         String text = neededText("Operation");
         for (Operation operation : Operation.values()) {
             if (operation.text().equals(text)) {
@@ -65,11 +66,11 @@ final class StateRequest {
             }
         }
         String all = Stream.of(Operation.values()).map(Operation::text).collect(Collectors.joining(", "));
-        throw new InvalidException("Operation", "'" + shown(text) + "' is none of " + all);
+        throw invalid("Operation", "'" + shown(text) + "' is none of " + all);
     }
 
     /** Reads the field {@code Type}; null if it is missing. */
-    @Nullable StateType type() throws InvalidException {
+    @Nullable StateType type() {
         String text = text("Type");
         for (StateType type : StateType.values()) {
             if (type.text().equals(text)) {
@@ -77,62 +78,61 @@ final class StateRequest {
             }
         }
         if (!text.isEmpty()) {
-            throw new InvalidException("Type", "'" + shown(text) + "' is none of " + TYPES);
+            throw invalid("Type", "'" + shown(text) + "' is none of " + TYPES);
         }
         return null;
     }
 
     /** Reads the field {@code Type}, which must be there. */
-    StateType neededType() throws InvalidException {
+    StateType neededType() {
         StateType type = type();
         if (type == null) {
-            throw new InvalidException("Type", "must be given: " + TYPES);
+            throw invalid("Type", "must be given: " + TYPES);
         }
         return type;
     }
 
     /** Reads a text that must be there. */
-    String neededText(String name) throws InvalidException {
+    String neededText(String name) {
         String text = text(name);
         if (text.isEmpty()) {
-            throw new InvalidException(name, "must be given");
+            throw invalid(name, "must be given");
         }
         return text;
     }
 
     /** Reads a text; empty if it is missing. */
-    String text(String name) throws InvalidException {
-        Bytes bytes = Bytes.of(bytes(name));
-        String text = bytes.text();
-        if (!Bytes.of(text).equals(bytes)) {
-            throw new InvalidException(name, "must be text in UTF-8");
+    String text(String name) {
+        String text = JsonBytes.text(Bytes.of(bytes(name)));
+        if (text == null) {
+            throw invalid(name, "must be text in UTF-8");
         }
         return text;
     }
 
     /** Reads the field {@code Key} of a fact, which must be there. */
-    Bytes neededKey() throws InvalidException {
+    Bytes neededKey() {
         Bytes key = Bytes.of(bytes("Key"));
         if (key.length() == 0) {
-            throw new InvalidException("Key", "must be given");
+            throw invalid("Key", "must be given");
         }
         return key;
     }
 
     /** Reads bytes; none if they are missing. */
-    byte[] bytes(String name) throws InvalidException {
+    byte[] bytes(String name) {
         Object value = body.raw(name);
         if (value != null && !(value instanceof byte[])) {
-            throw new InvalidException(name, "must be text or bytes");
+            throw invalid(name, "must be text or bytes");
         }
         return body.bytes(name);
     }
 
     /** Reads a whole number; 0 if it is missing. */
-    long number(String name) throws InvalidException {
+    long number(String name) {
         Object value = body.raw(name);
         if (value != null && !(value instanceof Long)) {
-            throw new InvalidException(name, "must be a whole number");
+            throw invalid(name, "must be a whole number");
         }
         return body.number(name);
     }
@@ -141,10 +141,10 @@ final class StateRequest {
      * Reads the field {@code TimeToLive}, in nanoseconds; zero, for no expiry, if it is missing. Less than a
      * millisecond counts as one.
      */
-    Duration timeToLive() throws InvalidException {
+    Duration timeToLive() {
         long nanos = number("TimeToLive");
         if (nanos < 0) {
-            throw new InvalidException("TimeToLive", nanos + " ns must be 0, for ever, or more");
+            throw invalid("TimeToLive", nanos + " ns must be 0, for ever, or more");
         }
         return nanos == 0 ? Duration.ZERO : Duration.ofMillis(Math.max(1, nanos / 1_000_000));
     }
@@ -154,12 +154,8 @@ final class StateRequest {
         return text.length() > 64 ? text.substring(0, 64) + "..." : text;
     }
 
-    /** A field that breaks a rule. The message names both. */
-    static final class InvalidException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        InvalidException(String field, String rule) {
-            super(field + ": " + rule);
-        }
+    /** Names a field that is missing or wrong, and the rule. */
+    static IllegalArgumentException invalid(String field, String rule) {
+        return new IllegalArgumentException(field + ": " + rule);
     }
 }
