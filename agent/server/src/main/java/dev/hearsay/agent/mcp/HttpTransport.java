@@ -33,7 +33,7 @@ public final class HttpTransport {
     public void serve(Call call) throws IOException, Problem, InterruptedException, ExecutionException {
         String type = call.header("Content-Type");
         if (type == null || !type.toLowerCase(Locale.ROOT).startsWith(Route.JSON)) {
-            throw new Problem(415, "unsupported_media_type", "the body must be application/json", null);
+            throw new Problem(415, "unsupported_media_type", "the body must be application/json");
         }
         byte[] body = call.bodyStream().readNBytes(Request.MAX_BYTES + 1);
         if (body.length > Request.MAX_BYTES) {

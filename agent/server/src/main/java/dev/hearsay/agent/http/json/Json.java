@@ -124,7 +124,7 @@ public final class Json {
             throw new UncheckedIOException(e);
         }
         if (value == null) {
-            throw new Problem(400, "malformed_json", "the body must be an object, not null", null);
+            throw new Problem(400, "malformed_json", "the body must be an object, not null");
         }
         requireAll(value);
         return value;

@@ -29,6 +29,21 @@ public final class Problem extends Exception {
         this.field = field;
     }
 
+    /** Makes one that is about no single field. */
+    public Problem(int status, String code, String message) {
+        this(status, code, message, null);
+    }
+
+    /** Makes one with the message of a failure. */
+    public Problem(int status, String code, Throwable cause) {
+        this(status, code, String.valueOf(cause.getMessage()));
+    }
+
+    /** Refuses an upload, and says that it has had no effect. */
+    public static Problem unchanged(int status, String code, @Nullable String cause) {
+        return new Problem(status, code, cause + ". Nothing was changed");
+    }
+
     /** Returns a 400 for a field or a parameter. */
     public static Problem invalid(String field, String rule) {
         return new Problem(400, "invalid_field", field + ": " + rule, field);

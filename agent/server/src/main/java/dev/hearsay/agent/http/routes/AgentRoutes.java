@@ -241,7 +241,7 @@ final class AgentRoutes {
             throw Problem.invalid("seeds", String.valueOf(e.getMessage()));
         } catch (JoinResult.JoinException e) {
             LOG.warn("error joining: {}", e.getMessage());
-            throw new Problem(502, "join_failed", String.valueOf(e.getMessage()), null);
+            throw new Problem(502, "join_failed", e);
         }
     }
 

@@ -73,16 +73,14 @@ final class AssistantRoutes {
         Board.Detail added = call.await(
                 open.add(task.title(), task.after() == null ? List.of() : task.after())
                         .thenCompose(open::detail),
-                failure -> failure instanceof Refusal
-                        ? new Problem(400, "refused", String.valueOf(failure.getMessage()), null)
-                        : null);
+                failure -> failure instanceof Refusal ? new Problem(400, "refused", failure) : null);
         call.reply(201, TasksBody.task(added));
     }
 
     private void mcp(Call call) throws IOException, Problem, InterruptedException, ExecutionException {
         String mode = agent.settings().text(Setting.MCP);
         if (mode.equalsIgnoreCase("off")) {
-            throw new Problem(404, "not_found", "MCP is off: start the agent with -mcp=on or -mcp=read-only", null);
+            throw new Problem(404, "not_found", "MCP is off: start the agent with -mcp=on or -mcp=read-only");
         }
         transport(!mode.equalsIgnoreCase("on")).serve(call);
     }
@@ -116,8 +114,7 @@ final class AssistantRoutes {
     /** An empty board or catalog must not stand for one that has not arrived yet. */
     private void requireState() throws Problem {
         if (!cluster.state().config().enabled()) {
-            throw new Problem(
-                    409, "state_off", "this needs shared state, which the agent's -state=false turns off", null);
+            throw new Problem(409, "state_off", "this needs shared state, which the agent's -state=false turns off");
         }
         JoinCheck.require(agent);
     }

@@ -68,8 +68,7 @@ final class BackupRoutes {
             // No time limit: a large import takes minutes, and the rate of the shared state guarantees progress.
             imported = start(call).join();
         } catch (CompletionException e) {
-            throw new Problem(
-                    500, "import_incomplete", String.valueOf(Call.refusal(e).getMessage()), null);
+            throw new Problem(500, "import_incomplete", Call.refusal(e));
         }
         call.reply(
                 200,
@@ -86,21 +85,17 @@ final class BackupRoutes {
             return backup(call)
                     .importFrom(call.bodyStream(), "keep".equals(existing) ? Existing.KEEP : Existing.OVERWRITE);
         } catch (InvalidBackup e) {
-            throw unchanged(400, "invalid_backup", e);
+            throw Problem.unchanged(400, "invalid_backup", e.getMessage());
         } catch (IOException e) {
-            throw unchanged(500, "import_failed", e);
+            throw Problem.unchanged(500, "import_failed", e.getMessage());
         } catch (BackupNotNow e) {
             throw unavailable(e);
         } catch (IllegalStateException e) {
-            throw unchanged(507, "state_full", e);
+            throw Problem.unchanged(507, "state_full", e.getMessage());
         }
     }
 
-    private static Problem unchanged(int status, String code, Exception why) {
-        return new Problem(status, code, why.getMessage() + ". Nothing was changed", null);
-    }
-
     private static Problem unavailable(BackupNotNow why) {
-        return new Problem(503, "unavailable", String.valueOf(why.getMessage()), null);
+        return new Problem(503, "unavailable", why);
     }
 }

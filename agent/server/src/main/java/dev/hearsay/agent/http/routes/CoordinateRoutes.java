@@ -96,10 +96,7 @@ final class CoordinateRoutes {
         MemberRoutes.find(cluster, to, "to");
         Duration estimate = call.await(cluster.roundTrip(from, to))
                 .orElseThrow(() -> new Problem(
-                        404,
-                        "no_coordinate",
-                        "no coordinate is known yet of one of '" + from + "' and '" + to + "'",
-                        null));
+                        404, "no_coordinate", "no coordinate is known yet of one of '" + from + "' and '" + to + "'"));
         call.reply(200, new RttBody(from, to, estimate.toNanos() / 1e9));
     }
 }

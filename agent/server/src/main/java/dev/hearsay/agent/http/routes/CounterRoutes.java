@@ -100,8 +100,7 @@ final class CounterRoutes {
                     409,
                     "several_values",
                     "the register has " + values.size()
-                            + " values, set without knowledge of each other: read it as application/json, and set it",
-                    null);
+                            + " values, set without knowledge of each other: read it as application/json, and set it");
         }
         List<RegisterValue> shown = values.stream()
                 .map(Bytes::of)

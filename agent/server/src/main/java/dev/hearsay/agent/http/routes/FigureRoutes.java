@@ -16,7 +16,7 @@ final class FigureRoutes {
     private final FigureSampler sampler;
 
     FigureRoutes(HttpContext context) {
-        this.sampler = context.sampler();
+        this.sampler = context.recording().sampler();
     }
 
     /** Samples. */

@@ -42,7 +42,7 @@ public final class JoinCheck {
 
     static void require(RunningAgent agent) throws Problem {
         if (!agent.hasCatalog()) {
-            throw new Problem(503, "unavailable", "the agent is still joining: try again", null).retryAfter(1);
+            throw new Problem(503, "unavailable", "the agent is still joining: try again").retryAfter(1);
         }
     }
 }

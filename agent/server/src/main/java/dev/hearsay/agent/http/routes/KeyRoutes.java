@@ -51,7 +51,7 @@ final class KeyRoutes {
 
     private void list(Call call) throws IOException, Problem {
         if (cluster.wire().keyring() == null) {
-            throw new Problem(409, "not_encrypted", "this agent has no keyring: nothing is encrypted", null);
+            throw new Problem(409, "not_encrypted", "this agent has no keyring: nothing is encrypted");
         }
         KeyResult result = call.await(cluster.keys().list());
         Set<String> all = new TreeSet<>(result.keys().keySet());

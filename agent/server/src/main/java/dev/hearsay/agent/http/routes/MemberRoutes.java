@@ -36,7 +36,7 @@ final class MemberRoutes {
 
     MemberRoutes(HttpContext context) {
         this.cluster = context.cluster();
-        this.history = context.history();
+        this.history = context.recording().history();
     }
 
     /** Members. */

@@ -73,7 +73,7 @@ final class ModelRoutes {
     }
 
     private void list(Call call) throws Problem, IOException {
-        boolean history = is(call, "history", "true", "false");
+        boolean history = call.is("history", "true", "false");
         call.reply(200, ModelsBody.of(models(), call.parameter("name"), history));
     }
 
@@ -83,7 +83,7 @@ final class ModelRoutes {
         if (!samples.matches("[0-9]{1,18}")) {
             throw Problem.invalid("samples", "must be a whole number, 0 or more");
         }
-        WirePrecision precision = is(call, "wire", "bf16", "exact") ? WirePrecision.BF16 : WirePrecision.EXACT;
+        WirePrecision precision = call.is("wire", "bf16", "exact") ? WirePrecision.BF16 : WirePrecision.EXACT;
         int limit = room.limitFor(model.name());
         String length = call.header("Content-Length");
         long expected = length == null ? limit : Math.min(limit, Long.parseLong(length));
@@ -115,13 +115,13 @@ final class ModelRoutes {
             room.onOffered(model.name(), tensors.size());
             return merge;
         } catch (ModelTooLargeException e) {
-            throw unchanged(413, "body_too_long", e.getMessage() + ". " + ModelRoom.ADVICE);
+            throw Problem.unchanged(413, "body_too_long", e.getMessage() + ". " + ModelRoom.ADVICE);
         } catch (IllegalArgumentException e) {
-            throw unchanged(400, "invalid_model", e.getMessage());
+            throw Problem.unchanged(400, "invalid_model", e.getMessage());
         } catch (IllegalStateException e) {
-            throw unchanged(507, "too_many_models", e.getMessage());
+            throw Problem.unchanged(507, "too_many_models", e.getMessage());
         } catch (IOException e) {
-            throw unchanged(400, "bad_request", e.getMessage());
+            throw Problem.unchanged(400, "bad_request", e.getMessage());
         }
     }
 
@@ -160,7 +160,7 @@ final class ModelRoutes {
         try {
             return Models.of(cluster);
         } catch (IllegalStateException e) {
-            throw new Problem(409, "state_off", String.valueOf(e.getMessage()), null);
+            throw new Problem(409, "state_off", e);
         }
     }
 
@@ -185,34 +185,21 @@ final class ModelRoutes {
         return call.await(
                 transfer,
                 cause -> cause instanceof NoSuchElementException
-                        ? new Problem(404, "not_found", String.valueOf(cause.getMessage()), null)
-                        : new Problem(502, "failed", String.valueOf(cause.getMessage()), null));
+                        ? new Problem(404, "not_found", cause)
+                        : new Problem(502, "failed", cause));
     }
 
     private static ModelRoom.Reservation reserve(Supplier<ModelRoom.Reservation> attempt) throws Problem {
         try {
             return attempt.get();
         } catch (IllegalStateException e) {
-            throw new Problem(507, "no_memory", String.valueOf(e.getMessage()), null);
+            throw new Problem(507, "no_memory", e);
         }
     }
 
     private static void reply(Call call, Tensors tensors) throws IOException {
         call.response().header("Content-Length", tensors.size());
         tensors.writeTo(call.replyStream(Route.BYTES));
-    }
-
-    /** Returns whether a parameter has the first of its two values. */
-    private static boolean is(Call call, String parameter, String first, String byDefault) throws Problem {
-        String text = call.parameter(parameter);
-        if (text != null && !text.equalsIgnoreCase(first) && !text.equalsIgnoreCase(byDefault)) {
-            throw Problem.invalid(parameter, "must be " + first + " or " + byDefault);
-        }
-        return first.equalsIgnoreCase(text);
-    }
-
-    private static Problem unchanged(int status, String code, @Nullable String cause) {
-        return new Problem(status, code, cause + ". Nothing was changed", null);
     }
 
     /** Percent-encodes the separators, and what a header cannot hold. */

@@ -41,7 +41,7 @@ final class PartitionRoutes {
     }
 
     private void partitions(Call call) throws IOException, Problem {
-        boolean detailed = detailed(call.parameter("detailed"));
+        boolean detailed = call.is("detailed", "true", "false");
         call.reply(200, PartitionsBody.of(map(settings(call)), call.parameters("key"), detailed));
     }
 
@@ -52,13 +52,6 @@ final class PartitionRoutes {
                 : PartitionMap.of(cluster.members(), settings);
         latest = map;
         return map;
-    }
-
-    private static boolean detailed(@Nullable String text) throws Problem {
-        if (text != null && !text.matches("(?i)true|false")) {
-            throw Problem.invalid("detailed", "must be true or false");
-        }
-        return Boolean.parseBoolean(text);
     }
 
     private static PartitionSettings settings(Call call) throws Problem {

@@ -156,7 +156,7 @@ final class QueryRoutes {
                     timeout(wanted.timeout()),
                     wanted.relayFactor());
         } catch (IllegalArgumentException e) {
-            throw new Problem(400, "refused", String.valueOf(e.getMessage()), null);
+            throw new Problem(400, "refused", e);
         }
     }
 

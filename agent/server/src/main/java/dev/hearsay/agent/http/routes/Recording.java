@@ -8,7 +8,16 @@ import dev.hearsay.agent.http.stream.ServiceFeed;
 import dev.hearsay.agent.http.stream.StateFeed;
 import dev.hearsay.api.Cluster;
 
-/** The parts of {@link HttpContext} that exist from the agent's start, so that the first client can see the past. */
+/**
+ * The parts of {@link HttpContext} that exist from the agent's start, so that the first client can see the past.
+ *
+ * @param feed what {@code /v1/stream} tells of members, user events and queries
+ * @param stateFeed what it tells of shared state
+ * @param serviceFeed what it tells of services
+ * @param figureFeed what it tells of the agent's metrics
+ * @param sampler the agent's metrics over the last minutes
+ * @param history what the agent heard of each member
+ */
 public record Recording(
         Feed feed,
         StateFeed stateFeed,

@@ -86,7 +86,7 @@ final class RegistrationRoutes {
         String id = call.path("id");
         StateCall state = new StateCall(cluster, call);
         if (!state.awaitServices(state.services().deregister(id))) {
-            throw new Problem(404, "not_found", "this agent has no service with the id '" + id + "'", null);
+            throw new Problem(404, "not_found", "this agent has no service with the id '" + id + "'");
         }
         call.reply(200, new WrittenBody(true));
     }

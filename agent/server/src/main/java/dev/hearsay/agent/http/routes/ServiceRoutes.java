@@ -131,7 +131,7 @@ final class ServiceRoutes {
     private void targets(Call call) throws IOException, Problem {
         if (!agent.hasCatalog()) {
             // Prometheus keeps its targets after an error, and drops them after an empty list.
-            throw new Problem(503, "unavailable", "the agent is still joining: try again", null);
+            throw new Problem(503, "unavailable", "the agent is still joining: try again");
         }
         List<TargetGroup> groups = requested(call).stream()
                 .filter(filter(call))

@@ -53,7 +53,7 @@ final class StateCall {
                         "this agent takes no part in shared state: it was started with -state=false");
             }
         } catch (IllegalStateException e) {
-            throw new Problem(409, "state_off", String.valueOf(e.getMessage()), null);
+            throw new Problem(409, "state_off", e);
         }
     }
 
@@ -189,7 +189,7 @@ final class StateCall {
             case REGISTER -> "the register is empty";
             case COUNTER -> "nobody has counted";
         };
-        return new Problem(404, "not_found", what, null);
+        return new Problem(404, "not_found", what);
     }
 
     /** Returns the element of a set that the body gives as text or in Base64. */
@@ -235,8 +235,7 @@ final class StateCall {
         throw new Problem(
                 406,
                 "not_acceptable",
-                "this comes as application/json, as " + Route.BYTES + ", and as " + Route.TEXT + " if it is UTF-8",
-                null);
+                "this comes as application/json, as " + Route.BYTES + ", and as " + Route.TEXT + " if it is UTF-8");
     }
 
     /** Returns whether the client wants the value as it is, not JSON. */
@@ -259,25 +258,24 @@ final class StateCall {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof StateOverrun overrun) {
             int seconds = (int) Math.min(3600, Math.max(1, (overrun.retryAfterMillis() + 999) / 1000));
-            return new Problem(429, "state_overrun", message, null).retryAfter(seconds);
+            return new Problem(429, "state_overrun", message).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {
-            return new Problem(429, "store_overrun", message, null).retryAfter(STORE_RETRY_SECONDS);
+            return new Problem(429, "store_overrun", message).retryAfter(STORE_RETRY_SECONDS);
         } else if (cause instanceof ServicesUnavailable) {
-            return new Problem(503, "unavailable", message, null);
+            return new Problem(503, "unavailable", message);
         } else if (cause instanceof NoSuchElementException) {
-            return new Problem(404, "not_found", message, null);
+            return new Problem(404, "not_found", message);
         } else if (cause instanceof ClockAhead) {
-            return new Problem(500, "clock_ahead", message, null);
+            return new Problem(500, "clock_ahead", message);
         } else if (cause instanceof IOException) {
             return new Problem(
                     500,
                     "not_durable",
-                    "the write has taken place and spreads, but this agent could not keep it in its file: " + message,
-                    null);
+                    "the write has taken place and spreads, but this agent could not keep it in its file: " + message);
         } else if (cause instanceof IllegalStateException) {
             return cluster.closed().isDone()
-                    ? new Problem(503, "shutting_down", "the agent is shutting down", null)
-                    : new Problem(507, storageCode, message, null);
+                    ? new Problem(503, "shutting_down", "the agent is shutting down")
+                    : new Problem(507, storageCode, message);
         }
         return null;
     }

@@ -198,7 +198,7 @@ final class StateRoutes {
         String member = asked.name("name");
         if (view.page(StateType.FACT, member, Bytes.EMPTY, null, 1).isEmpty()
                 && cluster.member(member).isEmpty()) {
-            throw new Problem(404, "not_found", "there is no member '" + member + "', and no fact of it", null);
+            throw new Problem(404, "not_found", "there is no member '" + member + "', and no fact of it");
         }
         StatePage page = StatePage.read(view, StateType.FACT, member, call);
         call.reply(200, new FactsBody(member, EntryBody.of(page), page.next()));

@@ -69,12 +69,12 @@ final class StreamRoutes {
             return;
         }
         if (wanted.contains(FeedKind.FIGURES)) {
-            run(call, context.figureFeed(), entry -> true);
+            run(call, context.recording().figureFeed(), entry -> true);
             return;
         }
         Set<FeedKind> told = wanted.isEmpty() ? EnumSet.complementOf(EnumSet.copyOf(FeedKind.ALONE)) : wanted;
         List<String> names = told.stream().map(FeedKind::text).toList();
-        run(call, context.feed(), entry -> names.contains(entry.kind()));
+        run(call, context.recording().feed(), entry -> names.contains(entry.kind()));
     }
 
     private void streamState(Call call) throws Problem, InterruptedException {
@@ -87,7 +87,7 @@ final class StreamRoutes {
             }
         }
         List<String> collections = call.parameters("collection");
-        Feed feed = context.stateFeed().open(new StateCall(context.cluster(), call).state());
+        Feed feed = context.recording().stateFeed().open(new StateCall(context.cluster(), call).state());
         run(call, feed, entry -> {
             String[] about = entry.about().split("/", 2);
             return !entry.kind().equals(FeedKind.STATE.text())
@@ -98,7 +98,7 @@ final class StreamRoutes {
 
     private void streamServices(Call call) throws Problem, InterruptedException {
         Predicate<String> wanted = ServiceRoutes.serviceNames(call);
-        Feed feed = context.serviceFeed().open(new StateCall(context.cluster(), call).services());
+        Feed feed = context.recording().serviceFeed().open(new StateCall(context.cluster(), call).services());
         run(call, feed, entry -> wanted.test(entry.about()));
     }
 

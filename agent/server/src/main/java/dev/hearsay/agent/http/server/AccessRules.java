@@ -58,21 +58,21 @@ public final class AccessRules {
         String host = request.headers().get("Host");
         if (!allowsHost(host)) {
             String message = "the header Host must be localhost or a loopback address, not '" + host + "'";
-            throw new Problem(403, "host_not_allowed", message, null);
+            throw new Problem(403, "host_not_allowed", message);
         }
         String bearer = credentials(request.headers(), "Bearer ");
         if (!open && !admits(bearer)) {
             if (bearer == null) {
                 response.header("WWW-Authenticate", "Bearer realm=\"hearsay\"");
-                throw new Problem(401, "token_missing", "send the header Authorization: Bearer TOKEN", null);
+                throw new Problem(401, "token_missing", "send the header Authorization: Bearer TOKEN");
             }
             response.header("WWW-Authenticate", "Bearer realm=\"hearsay\", error=\"invalid_token\"");
-            throw new Problem(401, "token_wrong", "the token is wrong", null);
+            throw new Problem(401, "token_wrong", "the token is wrong");
         }
         String origin = request.headers().get("Origin");
         if (!request.isRead() && origin != null && !sameOrigin(origin, host)) {
             throw new Problem(
-                    403, "cross_origin", "commands from pages of another origin are refused: '" + origin + "'", null);
+                    403, "cross_origin", "commands from pages of another origin are refused: '" + origin + "'");
         }
     }
 

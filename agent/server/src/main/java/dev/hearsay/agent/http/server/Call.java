@@ -90,7 +90,7 @@ public final class Call {
             }
         }
         if (route.body() == null && !route.streamsBody() && content().length > 0) {
-            throw new Problem(400, "unexpected_body", "this takes no body", null);
+            throw new Problem(400, "unexpected_body", "this takes no body");
         }
     }
 
@@ -125,6 +125,15 @@ public final class Call {
         return text == null ? otherwise : Problem.parse(name, () -> (int) ValueParser.number(text, least, most));
     }
 
+    /** Returns whether a parameter has the first of its two values. */
+    public boolean is(String parameter, String first, String byDefault) throws Problem {
+        String text = parameter(parameter);
+        if (text != null && !text.equalsIgnoreCase(first) && !text.equalsIgnoreCase(byDefault)) {
+            throw Problem.invalid(parameter, "must be " + first + " or " + byDefault);
+        }
+        return first.equalsIgnoreCase(text);
+    }
+
     /** Returns a header, or null if it is absent. */
     public @Nullable String header(String name) {
         return head.headers().get(name);
@@ -151,8 +160,7 @@ public final class Call {
             throw new Problem(
                     415,
                     "unsupported_media_type",
-                    "the body must be application/json" + raw + ", not " + (type == null ? "of no type" : type),
-                    null);
+                    "the body must be application/json" + raw + ", not " + (type == null ? "of no type" : type));
         }
         return Json.read(content, form);
     }
@@ -185,7 +193,7 @@ public final class Call {
         } catch (IOException e) {
             throw RequestHead.malformed(String.valueOf(e.getMessage()));
         }
-        throw new Problem(413, "body_too_long", "the body must have at most " + limits.bodyBytes() + " bytes", null);
+        throw new Problem(413, "body_too_long", "the body must have at most " + limits.bodyBytes() + " bytes");
     }
 
     /** Answers with JSON, and returns when it is sent. */
@@ -226,10 +234,10 @@ public final class Call {
             throw problem == null ? refusal(e) : problem;
         } catch (TimeoutException e) {
             future.cancel(false);
-            throw new Problem(504, "timeout", "not done within " + PATIENCE.toSeconds() + " s", null);
+            throw new Problem(504, "timeout", "not done within " + PATIENCE.toSeconds() + " s");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem(503, "shutting_down", "the agent is shutting down", null);
+            throw new Problem(503, "shutting_down", "the agent is shutting down");
         }
     }
 
@@ -238,7 +246,7 @@ public final class Call {
         Throwable cause = Causes.unwrap(failure);
         String message = String.valueOf(cause.getMessage());
         return cause instanceof IllegalArgumentException
-                ? new Problem(400, "refused", message, null)
-                : new Problem(502, "failed", message, null);
+                ? new Problem(400, "refused", message)
+                : new Problem(502, "failed", message);
     }
 }

@@ -146,11 +146,11 @@ public final class Dispatcher implements AutoCloseable {
 
     private void admit(RequestHead head) throws Problem {
         if (!HttpMeters.METHODS.contains(head.method().name())) {
-            throw new Problem(501, "no_such_method", "unknown HTTP method", null);
+            throw new Problem(501, "no_such_method", "unknown HTTP method");
         }
         if (!free.tryAcquire()) {
             String message = limits.requests() + " requests are under way, which is the limit; try again later";
-            throw new Problem(503, "too_many_requests", message, null);
+            throw new Problem(503, "too_many_requests", message);
         }
         meters.addUnderWay(1);
     }
@@ -168,7 +168,7 @@ public final class Dispatcher implements AutoCloseable {
                 LOG.debug("A client left before its answer was complete", e);
             } else {
                 LOG.error("{} {} failed", head.method(), head.path(), e);
-                refuse(new Problem(500, "internal", "internal error; see the agent's log", null), response);
+                refuse(new Problem(500, "internal", "internal error; see the agent's log"), response);
             }
         }
         return route.path();

@@ -86,7 +86,7 @@ public final class Pages {
         String path = isCanonical(uri) ? uri.substring(root.length()) : "..";
         SiteFile file = site.find(place.apply(path.isEmpty() ? "index.html" : path));
         if (file == null) {
-            throw new Problem(404, "no_such_page", "there is no page at " + uri, null);
+            throw new Problem(404, "no_such_page", "there is no page at " + uri);
         }
         reply(call, file);
     }

@@ -41,7 +41,7 @@ record RequestHead(HttpMethod method, String path, String query, HttpHeaders hea
             throw malformed("the header Transfer-Encoding must be chunked");
         }
         if (!headers.get("Expect", "100-continue").equalsIgnoreCase("100-continue")) {
-            throw new Problem(417, "expectation_failed", "the header Expect must be 100-continue", null);
+            throw new Problem(417, "expectation_failed", "the header Expect must be 100-continue");
         }
         // The decoder reads each byte as a character, and curl sends a query's UTF-8 without escapes.
         Matcher target = TARGET.matcher(new String(request.uri().getBytes(ISO_8859_1), UTF_8));
@@ -60,13 +60,13 @@ record RequestHead(HttpMethod method, String path, String query, HttpHeaders hea
     }
 
     static Problem malformed(String message) {
-        return new Problem(400, "bad_request", message, null);
+        return new Problem(400, "bad_request", message);
     }
 
     private static void checkDecoding(HttpRequest request, int maxBytes) throws Problem {
         Throwable failure = request.decoderResult().cause();
         if (failure instanceof TooLongHttpLineException) {
-            throw new Problem(414, "uri_too_long", "the request line must have at most " + maxBytes + " bytes", null);
+            throw new Problem(414, "uri_too_long", "the request line must have at most " + maxBytes + " bytes");
         }
         int bytes = request.uri().length();
         for (Map.Entry<String, String> header : request.headers()) {
@@ -74,7 +74,7 @@ record RequestHead(HttpMethod method, String path, String query, HttpHeaders hea
         }
         if (failure instanceof TooLongHttpHeaderException || bytes > maxBytes) {
             String message = "request line and headers must have at most " + maxBytes + " bytes";
-            throw new Problem(431, "request_header_fields_too_large", message, null);
+            throw new Problem(431, "request_header_fields_too_large", message);
         }
         if (failure != null) {
             throw malformed("the request is malformed; this address speaks HTTP/1.1 without TLS");
@@ -82,8 +82,8 @@ record RequestHead(HttpMethod method, String path, String query, HttpHeaders hea
         if (!List.of(HttpVersion.HTTP_1_1, HttpVersion.HTTP_1_0).contains(request.protocolVersion())) {
             String message = "this address speaks HTTP/1.1";
             throw request.protocolVersion().majorVersion() == 2
-                    ? new Problem(426, "upgrade_required", message, null)
-                    : new Problem(505, "http_version_not_supported", message, null);
+                    ? new Problem(426, "upgrade_required", message)
+                    : new Problem(505, "http_version_not_supported", message);
         }
     }
 

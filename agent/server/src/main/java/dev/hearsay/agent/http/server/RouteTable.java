@@ -40,11 +40,11 @@ public record RouteTable(List<Route> routes, @Nullable Pages pages, String index
                             : route.method().name());
         }
         if (allowed.isEmpty()) {
-            throw new Problem(404, "not_found", "there is nothing at " + path + "; see " + index, null);
+            throw new Problem(404, "not_found", "there is nothing at " + path + "; see " + index);
         }
         String methods = String.join(", ", allowed);
         response.header("Allow", methods);
         String message = "the method " + request.method() + " is not one of this path's: " + methods;
-        throw new Problem(405, "method_not_allowed", message, null);
+        throw new Problem(405, "method_not_allowed", message);
     }
 }

@@ -66,8 +66,7 @@ public final class EventStreams {
             throw new Problem(
                     503,
                     "too_many_streams",
-                    limits.streams() + " streams are open, which is the limit; try again later",
-                    null);
+                    limits.streams() + " streams are open, which is the limit; try again later");
         }
         meters.addStreams(1);
         try {
