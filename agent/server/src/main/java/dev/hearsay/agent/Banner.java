@@ -4,7 +4,7 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
-import dev.hearsay.agent.http.ProbeServer;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
 import java.io.PrintStream;
@@ -31,7 +31,7 @@ final class Banner {
         if (consul != null) {
             row(out, "Consul addr", listening(consul.address()));
         }
-        ProbeServer probes = http.probes();
+        Dispatcher probes = http.probes();
         if (probes != null) {
             row(out, "Probe addr", listening(probes.address()));
         }

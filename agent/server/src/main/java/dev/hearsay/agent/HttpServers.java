@@ -7,6 +7,7 @@ import dev.hearsay.agent.consul.ConsulHost;
 import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.ProbeServer;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.api.Cluster;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 record HttpServers(
         @Nullable HttpServer all,
-        @Nullable ProbeServer probes,
+        @Nullable Dispatcher probes,
         @Nullable ConsulServer consul) implements AutoCloseable {
 
     /**
@@ -31,7 +32,7 @@ record HttpServers(
         AgentSettings settings = host.settings();
         HttpServer all =
                 ListenFailure.orWarning(settings, Setting.HTTP_ADDR, "HTTP", at -> HttpServer.start(at, cluster, host));
-        ProbeServer probes = null;
+        Dispatcher probes = null;
         try {
             probes = ListenFailure.orWarning(
                     settings, Setting.PROBE_ADDR, "probe", at -> ProbeServer.start(at, cluster, host, all));

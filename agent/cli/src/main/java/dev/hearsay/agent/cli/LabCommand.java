@@ -3,6 +3,7 @@ package dev.hearsay.agent.cli;
 import dev.hearsay.agent.Browser;
 import dev.hearsay.agent.Signals;
 import dev.hearsay.agent.http.LabServer;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.web.Site;
 import dev.hearsay.web.SiteExport;
@@ -114,7 +115,7 @@ final class LabCommand extends CliCommand {
     }
 
     private int serve() throws UsageException, InterruptedException {
-        try (LabServer server = start()) {
+        try (Dispatcher server = start()) {
             String root = "http://" + HostPort.of(server.address()) + "/";
             out.println("Explainer: " + root);
             out.println("Lab:       " + root + "lab.html");
@@ -132,7 +133,7 @@ final class LabCommand extends CliCommand {
         }
     }
 
-    private LabServer start() throws UsageException, IOException {
+    private Dispatcher start() throws UsageException, IOException {
         if (address != null) {
             return LabServer.start(FlagValues.resolved("-http-addr", address, PORT));
         }

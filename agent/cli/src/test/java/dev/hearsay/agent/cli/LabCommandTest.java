@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.http.LabServer;
+import dev.hearsay.agent.http.server.Dispatcher;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -91,7 +92,7 @@ class LabCommandTest {
 
     @Test
     void whatIsServedIsTheSiteWithoutTheDashboardAndOnlyByItsOwnName() throws Exception {
-        try (LabServer server = LabServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+        try (Dispatcher server = LabServer.start(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             String root = "http://127.0.0.1:" + server.address().getPort() + "/";
             HttpResponse<String> sheet = get(root + "common/base.css");
             assertEquals(200, sheet.statusCode());
@@ -119,7 +120,7 @@ class LabCommandTest {
         return client.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofString());
     }
 
-    private static String raw(LabServer server, String path, String host) throws IOException {
+    private static String raw(Dispatcher server, String path, String host) throws IOException {
         try (Socket socket =
                 new Socket(server.address().getAddress(), server.address().getPort())) {
             String request = "GET " + path + " HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\n\r\n";

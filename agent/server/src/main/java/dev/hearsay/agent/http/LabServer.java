@@ -10,31 +10,17 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /** Serves the explainer and the lab, which need nothing but their files. */
-public final class LabServer implements AutoCloseable {
-    private final Dispatcher dispatcher;
-
-    private LabServer(Dispatcher dispatcher) {
-        this.dispatcher = dispatcher;
-    }
+public final class LabServer {
+    private LabServer() {}
 
     /**
      * Starts to listen, and answers when this returns.
      *
-     * @param at where; port 0 takes a free one, see {@link #address}
+     * @param at where; port 0 takes a free one, see {@link Dispatcher#address}
      * @throws IOException if the address cannot be bound
      */
-    public static LabServer start(InetSocketAddress at) throws IOException {
+    public static Dispatcher start(InetSocketAddress at) throws IOException {
         RouteTable table = new RouteTable(List.of(), Pages.lab(new Site()), "/");
-        return new LabServer(Dispatcher.startOpen(at, HttpLimits.DEFAULTS, table));
-    }
-
-    public InetSocketAddress address() {
-        return dispatcher.address();
-    }
-
-    /** Closes every connection and stops listening. */
-    @Override
-    public void close() {
-        dispatcher.close();
+        return Dispatcher.startOpen(at, HttpLimits.DEFAULTS, table);
     }
 }

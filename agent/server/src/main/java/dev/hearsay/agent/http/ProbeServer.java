@@ -19,40 +19,26 @@ import org.jspecify.annotations.Nullable;
  * Answers {@code /livez}, {@code /readyz} and {@code /metrics} without a token. It has its own threads and connections, so load
  * on the main address cannot fail a probe and get the agent restarted.
  */
-public final class ProbeServer implements AutoCloseable {
+public final class ProbeServer {
     private static final HttpLimits LIMITS =
             new HttpLimits(0, 8192, 64, 0, 1024, Duration.ofSeconds(10), Duration.ofSeconds(10));
 
-    private final Dispatcher dispatcher;
-
-    private ProbeServer(Dispatcher dispatcher) {
-        this.dispatcher = dispatcher;
-    }
+    private ProbeServer() {}
 
     /**
      * Starts to listen, and answers when this returns.
      *
-     * @param at where; port 0 takes a free one, see {@link #address}
+     * @param at where; port 0 takes a free one, see {@link Dispatcher#address}
      * @param http the agent's other server, whose metrics are shown, too; null if there is none
      * @throws IOException if the address cannot be bound
      */
-    public static ProbeServer start(
-            InetSocketAddress at, Cluster cluster, RunningAgent agent, @Nullable HttpServer http) throws IOException {
+    public static Dispatcher start(InetSocketAddress at, Cluster cluster, RunningAgent agent, @Nullable HttpServer http)
+            throws IOException {
         PrometheusMetrics metrics = http == null ? new PrometheusMetrics(cluster, agent::figures) : http.metrics();
         List<Route> routes = new ArrayList<>(new ProbeRoutes(cluster, agent).routes());
         routes.add(metrics.route());
         metrics.load();
         RouteTable table = new RouteTable(routes, null, "/livez, /readyz and /metrics");
-        return new ProbeServer(Dispatcher.startOpen(at, LIMITS, table));
-    }
-
-    public InetSocketAddress address() {
-        return dispatcher.address();
-    }
-
-    /** Closes every connection and stops listening. */
-    @Override
-    public void close() {
-        dispatcher.close();
+        return Dispatcher.startOpen(at, LIMITS, table);
     }
 }

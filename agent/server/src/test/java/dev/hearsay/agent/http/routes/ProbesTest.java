@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.ProbeServer;
 import dev.hearsay.agent.http.Site;
+import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 class ProbesTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private Site site;
-    private ProbeServer probes;
+    private Dispatcher probes;
 
     @BeforeEach
     void start() throws IOException {
@@ -140,7 +141,7 @@ class ProbesTest {
                         .admission(slow)
                         .start();
                 Cluster two = member("two");
-                ProbeServer server = ProbeServer.start(anywhere(), one, new FakeHost(one), null)) {
+                Dispatcher server = ProbeServer.start(anywhere(), one, new FakeHost(one), null)) {
             Await.until(
                     "it turns",
                     Duration.ofSeconds(60),
@@ -169,7 +170,7 @@ class ProbesTest {
                 Cluster two = member(names.get(1));
                 Cluster three = member(names.get(2))) {
             FakeHost host = new FakeHost(one);
-            try (ProbeServer server = ProbeServer.start(anywhere(), one, host, null)) {
+            try (Dispatcher server = ProbeServer.start(anywhere(), one, host, null)) {
                 for (Cluster other : List.of(two, three)) {
                     one.join("127.0.0.1:" + other.self().address().getPort())
                             .join()
