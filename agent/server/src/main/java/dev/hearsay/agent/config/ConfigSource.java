@@ -59,7 +59,7 @@ public final class ConfigSource {
      */
     public List<EffectiveSetting> effective() throws ConfigException {
         SettingsBuilder collected = collect();
-        return EffectiveSetting.list(collected.build(), collected.written());
+        return EffectiveSetting.list(collected.build(), collected);
     }
 
     /**

@@ -4,7 +4,6 @@ import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,21 +19,21 @@ public record EffectiveSetting(String name, String value, String from) {
     /**
      * Lists the settings that have a value, in the order of {@link Setting}, with one row for each element of a list.
      *
-     * @param written the values of files and flags, in order
+     * @param sources has the values of files and flags, in order
      */
-    static List<EffectiveSetting> list(AgentSettings settings, Map<Setting, List<RawValue>> written) {
-        Listing listing = new Listing(settings, written, new ArrayList<>());
+    static List<EffectiveSetting> list(AgentSettings settings, SettingsBuilder sources) {
+        Listing listing = new Listing(settings, sources, new ArrayList<>());
         listing.addAll();
         return listing.lines;
     }
 
-    private record Listing(AgentSettings settings, Map<Setting, List<RawValue>> written, List<EffectiveSetting> lines) {
+    private record Listing(AgentSettings settings, SettingsBuilder sources, List<EffectiveSetting> lines) {
         void addAll() {
             for (Setting setting : Setting.values()) {
                 if (setting == Setting.TAGS) {
                     settings.tags().forEach((name, value) -> add("tags." + name, value, tagFrom(name)));
                 } else if (setting.kind() == Kind.LIST || setting.kind() == Kind.DEFINITIONS) {
-                    written.getOrDefault(setting, List.of())
+                    sources.written(setting)
                             .forEach(given -> given.texts().forEach(text -> add(name(setting), text, given)));
                 } else if (setting != Setting.ROLE) {
                     addOne(setting);
@@ -43,11 +42,11 @@ public record EffectiveSetting(String name, String value, String from) {
         }
 
         private void addOne(Setting setting) {
-            RawValue given = last(setting);
+            RawValue given = sources.last(setting);
             String settled = settled(setting);
             String value = settled != null ? settled : given != null ? given.text() : setting.initial();
             if (given != null || !(value.isEmpty() || setting.key().isEmpty())) {
-                add(name(setting), setting.row().secret ? HIDDEN : value, last(decisive(setting)));
+                add(name(setting), setting.row().secret ? HIDDEN : value, sources.last(decisive(setting)));
             }
         }
 
@@ -58,11 +57,6 @@ public record EffectiveSetting(String name, String value, String from) {
 
         private static String name(Setting setting) {
             return setting.key().isEmpty() ? setting.flag() : setting.key();
-        }
-
-        private @Nullable RawValue last(Setting setting) {
-            List<RawValue> all = written.getOrDefault(setting, List.of());
-            return all.isEmpty() ? null : all.get(all.size() - 1);
         }
 
         /** Returns the derived value of a setting that can differ from what was written; null for other settings. */
@@ -90,11 +84,11 @@ public record EffectiveSetting(String name, String value, String from) {
         /** Returns the setting that decided this one's value. */
         private Setting decisive(Setting setting) {
             return switch (setting) {
-                case BIND -> last(Setting.IFACE) == null ? setting : Setting.IFACE;
-                case SNAPSHOT, STATE_FILE -> last(setting) == null ? Setting.DATA_DIR : setting;
-                case STATE_RATE -> last(setting) == null ? Setting.PROFILE : setting;
+                case BIND -> sources.last(Setting.IFACE) == null ? setting : Setting.IFACE;
+                case SNAPSHOT, STATE_FILE -> sources.last(setting) == null ? Setting.DATA_DIR : setting;
+                case STATE_RATE -> sources.last(setting) == null ? Setting.PROFILE : setting;
                 case ENABLE_COMPRESSION -> {
-                    RawValue disabled = last(Setting.DISABLE_COMPRESSION);
+                    RawValue disabled = sources.last(Setting.DISABLE_COMPRESSION);
                     yield disabled != null && disabled.on() ? Setting.DISABLE_COMPRESSION : setting;
                 }
                 default -> setting;
@@ -102,13 +96,13 @@ public record EffectiveSetting(String name, String value, String from) {
         }
 
         private @Nullable RawValue tagFrom(String name) {
-            RawValue file = last(Setting.TAGS_FILE);
-            RawValue role = last(Setting.ROLE);
+            RawValue file = sources.last(Setting.TAGS_FILE);
+            RawValue role = sources.last(Setting.ROLE);
             if (file != null || (role != null && name.equals("role"))) {
                 return file != null ? file : role;
             }
             RawValue from = null;
-            for (RawValue given : written.getOrDefault(Setting.TAGS, List.of())) {
+            for (RawValue given : sources.written(Setting.TAGS)) {
                 boolean has = given.byFlag()
                         ? given.texts().stream().anyMatch(text -> text.startsWith(name + "="))
                         : given.pairs().containsKey(name);

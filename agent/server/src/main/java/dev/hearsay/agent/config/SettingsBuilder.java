@@ -149,7 +149,7 @@ final class SettingsBuilder {
     private List<RawValue> definitions() {
         List<RawValue> all = new ArrayList<>();
         for (Setting setting : List.of(Setting.SERVICE, Setting.SERVICES, Setting.CHECK, Setting.CHECKS)) {
-            all.addAll(written.getOrDefault(setting, List.of()));
+            all.addAll(written(setting));
         }
         return all;
     }
@@ -367,14 +367,14 @@ final class SettingsBuilder {
                 .anyMatch(value -> value.texts().stream().anyMatch(text -> text.matches(name)));
     }
 
-    /** Returns the values of files and flags, in order. */
-    Map<Setting, List<RawValue>> written() {
-        return written;
+    /** Returns what was written for a setting, in the order of reading. */
+    List<RawValue> written(Setting setting) {
+        return written.getOrDefault(setting, List.of());
     }
 
     /** Returns what a file or flag said last of a setting; null if none did. */
     @Nullable RawValue last(Setting setting) {
-        List<RawValue> all = written.getOrDefault(setting, List.of());
+        List<RawValue> all = written(setting);
         return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
