@@ -2,9 +2,9 @@ package dev.hearsay.learning;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.wire.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -149,14 +149,10 @@ final class Layout {
     }
 
     private static long hash(Header header) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (Tensor tensor : header.tensors().values()) {
-                digest.update((tensor.name().length() + ":" + tensor.name() + tensor.form()).getBytes(UTF_8));
-            }
-            return ByteBuffer.wrap(digest.digest()).getLong();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+        MessageDigest digest = Sha256.newDigest();
+        for (Tensor tensor : header.tensors().values()) {
+            digest.update((tensor.name().length() + ":" + tensor.name() + tensor.form()).getBytes(UTF_8));
         }
+        return ByteBuffer.wrap(digest.digest()).getLong();
     }
 }

@@ -8,12 +8,12 @@ import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.net.store.StoreMerge;
 import dev.hearsay.node.file.AtomicFile;
+import dev.hearsay.node.file.FileLocks;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -93,11 +93,7 @@ final class ProjectFolder implements AutoCloseable {
     }
 
     private @Nullable FileLock tryLock(int position) throws IOException {
-        try {
-            return locks.tryLock(position, 1, false);
-        } catch (OverlappingFileLockException heldInThisJvm) {
-            return null;
-        }
+        return FileLocks.tryLock(locks, position, 1);
     }
 
     /** Checks the folder's version, and makes what is missing. Call it during the turn. */

@@ -2,6 +2,7 @@ package dev.hearsay.agent.tasks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.api.internal.Utf8;
 import java.util.random.RandomGenerator;
 
 /** Checks, cuts and makes up the texts of the board. Lengths are bytes of UTF-8, which follow tokens better than characters do. */
@@ -13,15 +14,7 @@ public final class Texts {
 
     /** Returns the text, or its first whole characters within that many bytes and an ellipsis. */
     public static String cut(String text, int maxBytes) {
-        int bytes = 0;
-        for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
-            int c = text.codePointAt(i);
-            bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
-            if (bytes > maxBytes) {
-                return text.substring(0, i) + "…";
-            }
-        }
-        return text;
+        return Utf8.cut(text, maxBytes, maxBytes, "…");
     }
 
     /** Returns that many random digits and lower-case letters. */

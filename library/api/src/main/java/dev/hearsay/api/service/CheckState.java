@@ -1,7 +1,6 @@
 package dev.hearsay.api.service;
 
-import dev.hearsay.core.Bytes;
-import java.util.Arrays;
+import dev.hearsay.api.internal.Utf8;
 
 /**
  * What a check says. Immutable.
@@ -35,17 +34,6 @@ public record CheckState(
     }
 
     private static String cut(String text) {
-        if (text.length() <= MAX_OUTPUT_BYTES / 3) {
-            return text;
-        }
-        byte[] utf8 = Bytes.of(text).toArray();
-        if (utf8.length <= MAX_OUTPUT_BYTES) {
-            return text;
-        }
-        int end = MAX_OUTPUT_BYTES - "...".length();
-        while ((utf8[end] & 0xC0) == 0x80) { // inside a character
-            end--;
-        }
-        return Bytes.adopt(Arrays.copyOf(utf8, end)).text() + "...";
+        return Utf8.cut(text, MAX_OUTPUT_BYTES, MAX_OUTPUT_BYTES - "...".length(), "...");
     }
 }

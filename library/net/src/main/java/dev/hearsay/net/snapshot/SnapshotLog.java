@@ -1,12 +1,12 @@
 package dev.hearsay.net.snapshot;
 
 import dev.hearsay.node.file.AtomicFile;
+import dev.hearsay.node.file.FileLocks;
 import dev.hearsay.node.file.Folders;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -123,10 +123,8 @@ final class SnapshotLog implements AutoCloseable {
     boolean claim() {
         try {
             // Far behind the end: on Windows nobody else can read what is locked.
-            lock = channel.tryLock(LOCKED_BYTE, 1, false);
+            lock = FileLocks.tryLock(channel, LOCKED_BYTE, 1);
             return lock != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
         } catch (IOException e) {
             return true;
         }
