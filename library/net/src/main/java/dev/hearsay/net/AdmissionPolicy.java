@@ -8,8 +8,6 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Traffic;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -86,11 +84,8 @@ final class AdmissionPolicy implements Admission {
 
         @Override
         public @Nullable String refuseMerge(List<Claim> claims) {
-            List<ClusterMember> members = new ArrayList<>(claims.size());
-            for (Claim claim : claims) {
-                members.add(shown(claim));
-            }
-            return ask(() -> application.refuseMerge(Collections.unmodifiableList(members)));
+            List<ClusterMember> members = claims.stream().map(Vetoes::shown).toList();
+            return ask(() -> application.refuseMerge(members));
         }
 
         private @Nullable String ask(Supplier<Optional<String>> question) {

@@ -5,7 +5,7 @@ import dev.hearsay.net.host.AddressChoice;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.LocalAddress;
 import dev.hearsay.net.host.Routes;
-import dev.hearsay.node.runtime.Endpoints;
+import io.netty.util.NetUtil;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.util.List;
@@ -30,7 +30,7 @@ final class OwnAddress {
             return found;
         }
         log.info("node '{}' announces loopback until this machine has another address", settings.name);
-        return loopback(bound instanceof Inet6Address);
+        return bound instanceof Inet6Address ? NetUtil.LOCALHOST6 : NetUtil.LOCALHOST4;
     }
 
     /**
@@ -60,12 +60,5 @@ final class OwnAddress {
                     choice.others().stream().map(LocalAddress::toString).collect(Collectors.joining(", ")));
         }
         return chosen == null ? null : chosen.ip();
-    }
-
-    private static InetAddress loopback(boolean v6) {
-        byte[] bytes = new byte[v6 ? 16 : 4];
-        bytes[0] = (byte) (v6 ? 0 : 127);
-        bytes[bytes.length - 1] = 1;
-        return Endpoints.toIp(bytes);
     }
 }

@@ -7,9 +7,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -109,7 +107,6 @@ final class SeedResolver {
     }
 
     private static List<Address> first(List<Address> found) {
-        Set<Address> addresses = new LinkedHashSet<>(found);
-        return addresses.stream().limit(MAX_ADDRESSES_PER_SEED).toList();
+        return found.stream().distinct().limit(MAX_ADDRESSES_PER_SEED).toList();
     }
 }

@@ -5,6 +5,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
@@ -53,9 +54,6 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     /** A stream may stay for the stream timeout divided by this, even if others wait. A guess. */
     private static final int PATIENCE_SHARE = 10;
 
-    /** The pause between warnings that streams cannot be accepted. */
-    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
-
     private static final Logger log = LoggerFactory.getLogger(StreamServer.class);
 
     private final ChannelContext channels;
@@ -82,8 +80,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     private long lastStream = Node.ACCEPTED_STREAMS;
     private long heldBytes;
     private boolean makingRoom;
-    private boolean warned;
-    private long warnedAt;
+    private final LogLimit acceptFailures = new LogLimit();
 
     /**
      * Accepts nothing yet.
@@ -167,10 +164,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
     /** Logs a failure to accept, mostly a lack of file descriptors, and tries again in a moment. */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        long now = System.nanoTime();
-        if (!warned || now - warnedAt > QUIET_NANOS) {
-            warned = true;
-            warnedAt = now;
+        if (acceptFailures.pass(System.nanoTime())) {
             log.warn("cannot accept a stream: {} (logged at most once a minute)", cause.toString());
         }
         listening.config().setAutoRead(false);

@@ -3,6 +3,7 @@ package dev.hearsay.net.check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.node.service.CheckRunner.Result;
+import dev.hearsay.node.text.HostPort;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -22,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 abstract class Attempt {
     static final String USER_AGENT = "Hearsay Health Check";
 
-    private final Endpoint endpoint;
+    private final HostPort endpoint;
     private final CompletableFuture<Result> result;
     private String awaited = "address for this name";
 
-    Attempt(Endpoint endpoint, CompletableFuture<Result> result) {
+    Attempt(HostPort endpoint, CompletableFuture<Result> result) {
         this.endpoint = endpoint;
         this.result = result;
     }
@@ -42,7 +43,7 @@ abstract class Attempt {
         return null;
     }
 
-    final Endpoint endpoint() {
+    final HostPort endpoint() {
         return endpoint;
     }
 

@@ -3,6 +3,7 @@ package dev.hearsay.net.check;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.node.service.CheckRunner.Result;
+import dev.hearsay.node.text.HostPort;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -32,7 +33,7 @@ final class GrpcAttempt extends Attempt {
     private final CheckTarget.Grpc target;
 
     GrpcAttempt(CheckTarget.Grpc target, CompletableFuture<Result> result) {
-        super(new Endpoint(target.address(), target.port()), result);
+        super(new HostPort(target.address(), target.port()), result);
         this.target = target;
     }
 

@@ -5,14 +5,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.node.service.CheckRunner.Result;
+import dev.hearsay.node.text.HostPort;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import java.io.IOException;
+import java.net.MalformedURLException;
 import java.net.ProtocolException;
 import java.net.URI;
+import java.net.URL;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -34,7 +37,7 @@ final class HttpAttempt extends Attempt {
 
     /** {@code redirects} is how many have led to this target. */
     HttpAttempt(CheckTarget.Http target, int redirects, CompletableFuture<Result> result) {
-        super(Endpoint.of(target), result);
+        super(endpointOf(target), result);
         this.redirects = redirects;
         this.target = target;
         this.response = new HttpResponseParser(target.method().equals("HEAD"));
@@ -139,5 +142,22 @@ final class HttpAttempt extends Attempt {
     @Override
     @Nullable CheckTarget next() {
         return next;
+    }
+
+    /** Throws {@link IllegalArgumentException} if the URL lacks a host or has a wrong port. */
+    static HostPort endpointOf(CheckTarget.Http target) {
+        String rule = "check URL needs a host and a port from 1 to 65535, as in http://localhost:8080/health";
+        try {
+            // URI does not parse a host with an underscore, which is common among containers.
+            URL url = target.uri().toURL();
+            HostPort endpoint = new HostPort(
+                    url.getHost().replaceAll("[\\[\\]]", ""), url.getPort() < 0 ? url.getDefaultPort() : url.getPort());
+            if (endpoint.host().isEmpty() || endpoint.port() < 1 || endpoint.port() > 0xFFFF) {
+                throw new IllegalArgumentException(rule + ": it has '" + endpoint + "'");
+            }
+            return endpoint;
+        } catch (MalformedURLException e) {
+            throw new IllegalArgumentException(rule + ": " + e.getMessage(), e);
+        }
     }
 }

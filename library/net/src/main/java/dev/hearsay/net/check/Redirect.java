@@ -36,8 +36,8 @@ final class Redirect {
             String method = repeat || from.method().equals("HEAD") ? from.method() : "GET";
             Http to = new Http(
                     resolve(from.uri(), reference), method, headers, repeat ? from.body() : "", from.tlsSkipVerify());
-            String host = Endpoint.of(to).host();
-            if (!host.equalsIgnoreCase(Endpoint.of(from).host())) {
+            String host = HttpAttempt.endpointOf(to).host();
+            if (!host.equalsIgnoreCase(HttpAttempt.endpointOf(from).host())) {
                 throw new ProtocolException("a redirect to another host, " + host + ", is not followed");
             }
             return to;

@@ -2,6 +2,7 @@ package dev.hearsay.net.check;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import dev.hearsay.node.text.HostPort;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import io.netty.util.NetUtil;
@@ -18,7 +19,7 @@ final class Tls {
     private Tls() {}
 
     /** An empty server name stands for the endpoint's host. */
-    static SslHandler handler(Endpoint endpoint, String serverName, boolean skipVerify, String protocol)
+    static SslHandler handler(HostPort endpoint, String serverName, boolean skipVerify, String protocol)
             throws GeneralSecurityException {
         String name = (serverName.isEmpty() ? endpoint.host() : serverName).replaceFirst("\\.$", "");
         // A shared context would resume sessions, and so overlook a certificate that has expired.

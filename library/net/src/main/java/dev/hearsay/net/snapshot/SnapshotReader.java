@@ -191,7 +191,7 @@ final class SnapshotReader {
 
     private static @Nullable Address address(String text) {
         int colon = text.lastIndexOf(':');
-        if (colon < 0 || colon + 6 < text.length() || text.indexOf('%') >= 0) {
+        if (colon < 0 || text.indexOf('%') >= 0) {
             return null;
         }
         String host = text.substring(0, colon);
@@ -200,14 +200,8 @@ final class SnapshotReader {
             return null;
         }
         byte[] ip = NetUtil.createByteArrayFromIpAddressString(host);
-        int port = 0;
-        for (int i = colon + 1; i < text.length(); i++) {
-            int digit = text.charAt(i) - '0';
-            if (digit < 0 || digit > 9) {
-                return null;
-            }
-            port = 10 * port + digit;
-        }
+        String digits = text.substring(colon + 1);
+        int port = digits.matches("[0-9]{1,5}") ? Integer.parseInt(digits) : 0;
         return ip == null || port < 1 || port > 0xFFFF ? null : Address.of(ip, port);
     }
 
