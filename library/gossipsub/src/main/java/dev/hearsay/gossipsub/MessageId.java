@@ -32,13 +32,18 @@ public final class MessageId implements Comparable<MessageId> {
 
     @Override
     public int compareTo(MessageId other) {
-        int common = Math.min(bytes.length(), other.bytes.length());
+        return compare(bytes, other.bytes);
+    }
+
+    /** Orders by unsigned bytes. */
+    static int compare(Bytes left, Bytes right) {
+        int common = Math.min(left.length(), right.length());
         for (int i = 0; i < common; i++) {
-            if (bytes.at(i) != other.bytes.at(i)) {
-                return Byte.compareUnsigned(bytes.at(i), other.bytes.at(i));
+            if (left.at(i) != right.at(i)) {
+                return Byte.compareUnsigned(left.at(i), right.at(i));
             }
         }
-        return Integer.compare(bytes.length(), other.bytes.length());
+        return Integer.compare(left.length(), right.length());
     }
 
     @Override

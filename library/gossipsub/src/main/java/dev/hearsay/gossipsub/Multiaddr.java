@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.membership.IpText;
 import dev.hearsay.gossipsub.wire.Buffer;
 import dev.hearsay.gossipsub.wire.IpAddresses;
 import dev.hearsay.gossipsub.wire.WireException;
@@ -190,7 +191,7 @@ public final class Multiaddr {
 
     /** Returns the IP address or the name, as text. */
     public String host() {
-        return isName() ? host.text() : IpAddresses.format(host.toArray());
+        return isName() ? host.text() : IpText.text(host.toArray());
     }
 
     /** Returns the TCP port. In an address to listen on, 0 lets the system choose. */

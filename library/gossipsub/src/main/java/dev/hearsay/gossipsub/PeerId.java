@@ -68,14 +68,7 @@ public final class PeerId implements Comparable<PeerId> {
 
     @Override
     public int compareTo(PeerId other) {
-        int common = Math.min(multihash.length(), other.multihash.length());
-        for (int i = 0; i < common; i++) {
-            int difference = (multihash.at(i) & 0xFF) - (other.multihash.at(i) & 0xFF);
-            if (difference != 0) {
-                return difference;
-            }
-        }
-        return multihash.length() - other.multihash.length();
+        return MessageId.compare(multihash, other.multihash);
     }
 
     @Override

@@ -3,16 +3,16 @@ package dev.hearsay.gossipsub.wire;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.membership.IpText;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads, writes and classifies IP addresses of 4 or 16 bytes. Never looks a name up. */
+/** Reads and classifies IP addresses of 4 or 16 bytes. Never looks a name up. */
 public final class IpAddresses {
     private static final Pattern IP4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
     private static final Pattern IP6 = Pattern.compile("[0-9a-fA-F]{0,4}:[0-9a-fA-F:.]{1,44}");
@@ -54,23 +54,6 @@ public final class IpAddresses {
         }
     }
 
-    /** Writes an address; IPv6 in the short form of RFC 5952. */
-    public static String format(byte[] ip) {
-        if (ip.length == 4) {
-            return (ip[0] & 0xFF) + "." + (ip[1] & 0xFF) + "." + (ip[2] & 0xFF) + "." + (ip[3] & 0xFF);
-        }
-        StringJoiner groups = new StringJoiner(":", ":", ":");
-        for (int i = 0; i < 16; i += 2) {
-            groups.add(Integer.toHexString((ip[i] & 0xFF) << 8 | (ip[i + 1] & 0xFF)));
-        }
-        String text = groups.toString();
-        for (int zeros = 8; zeros > 1 && !text.contains("::"); zeros--) {
-            int at = text.indexOf(":0".repeat(zeros) + ":");
-            text = at < 0 ? text : text.substring(0, at) + ":" + text.substring(at + 2 * zeros);
-        }
-        return text.substring(text.startsWith("::") ? 0 : 1, text.length() - (text.endsWith("::") ? 0 : 1));
-    }
-
     /** Returns the IPv4 address in {@code ::ffff:a.b.c.d}, and any other address as it is. */
     public static byte[] unmapped(byte[] ip) {
         return within(MAPPED, ip) ? Arrays.copyOfRange(ip, 12, 16) : ip;
@@ -78,7 +61,7 @@ public final class IpAddresses {
 
     /** Returns an IPv4 address, or the /64 of an IPv6 address, as text. */
     public static String network(byte[] ip) {
-        return ip.length == 4 ? format(ip) : format(Arrays.copyOf(Arrays.copyOf(ip, 8), 16)) + "/64";
+        return ip.length == 4 ? IpText.text(ip) : IpText.text(Arrays.copyOf(Arrays.copyOf(ip, 8), 16)) + "/64";
     }
 
     public static boolean isWildcard(byte[] ip) {
