@@ -88,8 +88,7 @@ public final class Multiaddr {
                     "write it as " + example(parts.length == 0 ? "" : parts[parts.length - 1]));
         }
         Kind kind = kind(parts[1]);
-        byte[] host =
-                kind.length == 0 ? parts[2].toLowerCase(Locale.ROOT).getBytes(US_ASCII) : IpAddresses.parse(parts[2]);
+        byte[] host = kind.length == 0 ? parts[2].toLowerCase(Locale.ROOT).getBytes(US_ASCII) : IpText.parse(parts[2]);
         if (host == null || (kind.length != 0 && host.length != kind.length)) {
             throw new IllegalArgumentException("\"" + parts[2] + "\" is not an " + (kind == Kind.IP4 ? "IPv4" : "IPv6")
                     + " address. Begin with /ip4/, /ip6/ or, for a name, /dns/");
@@ -124,7 +123,7 @@ public final class Multiaddr {
         if (!given.matches()) {
             return "/ip4/192.0.2.1/tcp/4001 or /dns/seed.example.org/tcp/4001";
         }
-        byte[] ip = IpAddresses.parse(given.group(1));
+        byte[] ip = IpText.parse(given.group(1));
         return (ip == null ? "/dns/" : ip.length == 4 ? "/ip4/" : "/ip6/") + given.group(1) + "/tcp/" + given.group(2);
     }
 

@@ -4,21 +4,15 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.membership.IpText;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Reads and classifies IP addresses of 4 or 16 bytes. Never looks a name up. */
+/** Classifies IP addresses of 4 or 16 bytes. Never looks a name up. */
 public final class IpAddresses {
-    private static final Pattern IP4 = Pattern.compile("((25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(?!$)|$)){4}");
-    private static final Pattern IP6 = Pattern.compile("[0-9a-fA-F]{0,4}:[0-9a-fA-F:.]{1,44}");
 
     private static final List<Block> LOOPBACK = blocks("127.0.0.0/8 ::1/128");
-    private static final List<Block> MAPPED = List.of(new Block(Bytes.adopt(mapped(new byte[4])), 96));
+    private static final List<Block> MAPPED = blocks("::ffff:0:0/96");
     /** "This network", link-local (where clouds serve their metadata), multicast and reserved. */
     private static final List<Block> NO_PEER = blocks("0.0.0.0/8 169.254.0.0/16 224.0.0.0/3 ::/128 fe80::/10 ff00::/8");
     /** IANA's special-purpose blocks, with 6to4 and Teredo, which can wrap a private IPv4 address. */
@@ -36,23 +30,6 @@ public final class IpAddresses {
     }
 
     private IpAddresses() {}
-
-    /** Returns the bytes of an address, or null if the text is none. */
-    public static byte @Nullable [] parse(String text) {
-        try {
-            if (IP4.matcher(text).matches()) {
-                return InetAddress.getByName(text).getAddress();
-            }
-            if (!IP6.matcher(text).matches()) {
-                return null;
-            }
-            // With brackets, the JDK takes the text for a literal or fails.
-            byte[] ip = InetAddress.getByName("[" + text + "]").getAddress();
-            return ip.length == 4 ? mapped(ip) : ip;
-        } catch (UnknownHostException e) {
-            return null;
-        }
-    }
 
     /** Returns the IPv4 address in {@code ::ffff:a.b.c.d}, and any other address as it is. */
     public static byte[] unmapped(byte[] ip) {
@@ -80,10 +57,6 @@ public final class IpAddresses {
         return isDialable(ip) && !within(SPECIAL, ip);
     }
 
-    private static byte[] mapped(byte[] ip) {
-        return new byte[] {0, 0, 0, 0, 0, 0, 0, 0, 0, 0, -1, -1, ip[0], ip[1], ip[2], ip[3]};
-    }
-
     private static boolean within(List<Block> blocks, byte[] ip) {
         return blocks.stream().anyMatch(block -> block.contains(ip));
     }
@@ -91,7 +64,8 @@ public final class IpAddresses {
     private static List<Block> blocks(String text) {
         return Stream.of(text.split(" "))
                 .map(block -> block.split("/"))
-                .map(parts -> new Block(Bytes.adopt(requireNonNull(parse(parts[0]))), Integer.parseInt(parts[1])))
+                .map(parts ->
+                        new Block(Bytes.adopt(requireNonNull(IpText.parse(parts[0]))), Integer.parseInt(parts[1])))
                 .toList();
     }
 }
