@@ -1,26 +1,15 @@
 package dev.hearsay.agent.dns;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import dev.hearsay.agent.NamedCounters;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The counters of one DNS server. Thread-safe. */
-final class DnsFigures {
-    final AtomicLong queries = new AtomicLong();
-    final AtomicLong malformed = new AtomicLong();
-    final AtomicLong truncated = new AtomicLong();
+final class DnsFigures extends NamedCounters {
+    final AtomicLong queries = counter("dns_queries");
+    final AtomicLong malformed = counter("dns_malformed");
+    final AtomicLong truncated = counter("dns_truncated");
     /** Packets that stayed unanswered because the socket could not send. */
-    final AtomicLong dropped = new AtomicLong();
+    final AtomicLong dropped = counter("dns_dropped");
     /** Connections that were closed to make room. */
-    final AtomicLong displaced = new AtomicLong();
-
-    Map<String, Long> byName() {
-        Map<String, Long> figures = new LinkedHashMap<>();
-        figures.put("dns_displaced", displaced.get());
-        figures.put("dns_dropped", dropped.get());
-        figures.put("dns_malformed", malformed.get());
-        figures.put("dns_queries", queries.get());
-        figures.put("dns_truncated", truncated.get());
-        return figures;
-    }
+    final AtomicLong displaced = counter("dns_displaced");
 }

@@ -1,23 +1,12 @@
 package dev.hearsay.agent.handler;
 
-import java.util.Map;
-import java.util.TreeMap;
+import dev.hearsay.agent.NamedCounters;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** The counters of all of an agent's event handlers. */
-final class HandlerFigures {
-    final AtomicLong runs = new AtomicLong();
-    final AtomicLong failed = new AtomicLong();
-    final AtomicLong killed = new AtomicLong();
-    final AtomicLong dropped = new AtomicLong();
-
-    /** Returns the counters by name, as {@code info} shows them. */
-    Map<String, Long> byName() {
-        Map<String, Long> figures = new TreeMap<>();
-        figures.put("handler_events_dropped", dropped.get());
-        figures.put("handler_runs", runs.get());
-        figures.put("handler_runs_failed", failed.get());
-        figures.put("handler_runs_killed", killed.get());
-        return figures;
-    }
+final class HandlerFigures extends NamedCounters {
+    final AtomicLong runs = counter("handler_runs");
+    final AtomicLong failed = counter("handler_runs_failed");
+    final AtomicLong killed = counter("handler_runs_killed");
+    final AtomicLong dropped = counter("handler_events_dropped");
 }

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.rpc;
 
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.NamedCounters;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
@@ -10,7 +11,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
@@ -74,25 +74,14 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /** What a server counts, shared by its sessions. */
-    static final class Figures {
-        final AtomicLong accepted = new AtomicLong();
-        final AtomicLong refused = new AtomicLong();
-        final AtomicLong malformed = new AtomicLong();
-        final AtomicLong dropped = new AtomicLong();
-        final AtomicLong requests = new AtomicLong();
+    static final class Figures extends NamedCounters {
+        final AtomicLong accepted = counter("rpc_accepted");
+        final AtomicLong refused = counter("rpc_refused");
+        final AtomicLong malformed = counter("rpc_malformed");
+        final AtomicLong dropped = counter("rpc_events_dropped");
+        final AtomicLong requests = counter("rpc_requests");
         /** Requests about shared state that broke a rule. */
-        final AtomicLong stateRefused = new AtomicLong();
-
-        Map<String, Long> byName() {
-            Map<String, Long> figures = new TreeMap<>();
-            figures.put("rpc_accepted", accepted.get());
-            figures.put("rpc_events_dropped", dropped.get());
-            figures.put("rpc_malformed", malformed.get());
-            figures.put("rpc_refused", refused.get());
-            figures.put("rpc_requests", requests.get());
-            figures.put("rpc_state_refused", stateRefused.get());
-            return figures;
-        }
+        final AtomicLong stateRefused = counter("rpc_state_refused");
     }
 
     /**
