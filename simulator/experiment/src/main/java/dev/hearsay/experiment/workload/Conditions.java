@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.Set;
@@ -12,6 +13,10 @@ final class Conditions {
 
     /** These keep data from moving between machines. */
     static final Set<Kind> OUTAGES = Set.of(Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK);
+
+    /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
+    static final Duration IDLE_LINK =
+            MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
 
     private Conditions() {}
 

@@ -3,7 +3,6 @@ package dev.hearsay.experiment.workload;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MemberUnreachableException;
-import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.api.partition.PartitionMap;
@@ -54,10 +53,6 @@ final class PartitionsRun implements WorkloadRun {
     private static final Duration NEWS = Duration.ofSeconds(5);
 
     private static final Duration WATCH = Duration.ofMillis(500);
-
-    /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
-    private static final Duration IDLE_LINK =
-            MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
 
     private static final long EXECUTOR_MILLIS = 20;
     private static final String SERVICE = "shards";
@@ -336,7 +331,7 @@ final class PartitionsRun implements WorkloadRun {
                 || disturbedSince(before)
                 || (failure instanceof MemberUnreachableException
                         && stage.disturbedSince(
-                                before.minus(IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS))
+                                before.minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS))
                 || (lastVerdictDue.compareTo(before) >= 0
                         && stage.disturbedSince(Duration.ZERO, each -> each.kind() == Kind.CRASH))
                 || separations.splitSince(before);

@@ -24,6 +24,9 @@ final class Separations {
     /** The time that two sides get to settle on one holder. */
     private static final Duration RECONCILING = Duration.ofSeconds(5);
 
+    /** The time in which a link that is used notices that its connection is dead. */
+    private static final Duration DEAD_LINK = Duration.ofSeconds(10);
+
     /** Faults with less time between them count as one, because a verdict outlasts its cause. */
     private static final Duration RECOVERY = Duration.ofSeconds(5);
 
@@ -85,9 +88,17 @@ final class Separations {
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
         boolean lasts =
                 splitSince(now) && (fault || catalogsDiffer || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
-        if ((begins || hindersJoin || joinIsStuckInQueue() || lasts) && !splitSince(now.plus(RECONCILING))) {
-            splitUntil = now.plus(RECONCILING);
+        if (begins || hindersJoin || joinIsStuckInQueue() || lasts) {
+            Duration until = now.plus(RECONCILING).plus(fault && linkMayBeDead() ? DEAD_LINK : Duration.ZERO);
+            splitUntil = splitSince(until) ? splitUntil : until;
         }
+    }
+
+    /** A process that is paused or sends nothing notices a dropped connection only after the split. */
+    private boolean linkMayBeDead() {
+        return faultsSince != null
+                && stage.disturbedSince(
+                        faultsSince.minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS);
     }
 
     /** States that a slow link has taken, even those of a killed process, can keep a newcomer from its seeds until its join times out. */
