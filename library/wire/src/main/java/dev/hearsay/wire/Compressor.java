@@ -41,9 +41,7 @@ final class Compressor {
         RawWriter out = new RawWriter(target, from);
         out.octet(Kind.COMPRESS);
         out.map(2);
-        out.key(Field.ALGORITHM);
-        out.number(Decompressor.LZW);
-        out.key(Field.BUFFER);
-        out.bytes(lzw.bytes(), compressed);
+        out.key(Field.ALGORITHM).number(Decompressor.LZW);
+        out.key(Field.BUFFER).bytes(lzw.bytes(), compressed);
     }
 }

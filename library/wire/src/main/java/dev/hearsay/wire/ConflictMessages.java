@@ -33,20 +33,17 @@ public final class ConflictMessages {
         RawWriter writer = out.writer;
         writer.octet(Kind.SERF_CONFLICT_ANSWER);
         writer.map(11);
-        writer.key(Field.ADDR);
-        writer.ip(holder.address());
-        number(Field.DELEGATE_CUR, holder.versions().delegate(), writer);
-        number(Field.DELEGATE_MAX, holder.versions().delegateMax(), writer);
-        number(Field.DELEGATE_MIN, holder.versions().delegateMin(), writer);
-        writer.key(Field.NAME);
-        writer.text(holder.name());
-        number(Field.PORT, holder.address().port(), writer);
-        number(Field.PROTOCOL_CUR, holder.versions().protocol(), writer);
-        number(Field.PROTOCOL_MAX, holder.versions().protocolMax(), writer);
-        number(Field.PROTOCOL_MIN, holder.versions().protocolMin(), writer);
-        number(Field.STATUS, holder.status(), writer);
-        writer.key(Field.TAGS);
-        writer.map(tags.size());
+        writer.key(Field.ADDR).ip(holder.address());
+        writer.key(Field.DELEGATE_CUR).number(holder.versions().delegate());
+        writer.key(Field.DELEGATE_MAX).number(holder.versions().delegateMax());
+        writer.key(Field.DELEGATE_MIN).number(holder.versions().delegateMin());
+        writer.key(Field.NAME).text(holder.name());
+        writer.key(Field.PORT).number(holder.address().port());
+        writer.key(Field.PROTOCOL_CUR).number(holder.versions().protocol());
+        writer.key(Field.PROTOCOL_MAX).number(holder.versions().protocolMax());
+        writer.key(Field.PROTOCOL_MIN).number(holder.versions().protocolMin());
+        writer.key(Field.STATUS).number(holder.status());
+        writer.key(Field.TAGS).map(tags.size());
         tags.forEach((key, value) -> {
             writer.text(key);
             writer.text(value);
@@ -75,11 +72,6 @@ public final class ConflictMessages {
 
     private static int size(Field field, int value) {
         return field.size() + MemberlistSizes.number(value);
-    }
-
-    private static void number(Field field, int value, RawWriter writer) {
-        writer.key(field);
-        writer.number(value);
     }
 
     /**

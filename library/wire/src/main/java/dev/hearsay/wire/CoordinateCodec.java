@@ -37,14 +37,10 @@ final class CoordinateCodec {
     /** Writes the map alone. */
     private static void map(Coordinate coordinate, RawWriter out) {
         out.map(4);
-        out.key(Field.ADJUSTMENT);
-        out.real(coordinate.adjustment());
-        out.key(Field.ERROR);
-        out.real(coordinate.error());
-        out.key(Field.HEIGHT);
-        out.real(coordinate.height());
-        out.key(Field.VECTOR);
-        out.array(coordinate.dimensions());
+        out.key(Field.ADJUSTMENT).real(coordinate.adjustment());
+        out.key(Field.ERROR).real(coordinate.error());
+        out.key(Field.HEIGHT).real(coordinate.height());
+        out.key(Field.VECTOR).array(coordinate.dimensions());
         for (int i = 0; i < coordinate.dimensions(); i++) {
             out.real(coordinate.at(i));
         }

@@ -41,8 +41,7 @@ public final class KeyMessages {
         RawBytes out = new RawBytes(2 + Field.KEY.size() + MemberlistSizes.raw(key.length));
         out.writer.octet(Kind.SERF_KEY_REQUEST);
         out.writer.map(1);
-        out.writer.key(Field.KEY);
-        out.writer.bytes(key, key.length);
+        out.writer.key(Field.KEY).bytes(key, key.length);
         return out.bytes();
     }
 
@@ -84,12 +83,9 @@ public final class KeyMessages {
             out.writer.array(answer.keys().size());
             answer.keys().forEach(out.writer::text);
         }
-        out.writer.key(Field.MESSAGE);
-        out.writer.text(answer.message());
-        out.writer.key(Field.PRIMARY_KEY);
-        out.writer.text(answer.primaryKey());
-        out.writer.key(Field.RESULT);
-        out.writer.bool(answer.result());
+        out.writer.key(Field.MESSAGE).text(answer.message());
+        out.writer.key(Field.PRIMARY_KEY).text(answer.primaryKey());
+        out.writer.key(Field.RESULT).bool(answer.result());
         return out.bytes();
     }
 

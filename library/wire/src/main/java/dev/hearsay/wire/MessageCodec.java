@@ -281,8 +281,7 @@ final class MessageCodec {
     static void ping(Message.Ping ping, RawWriter out) {
         out.octet(Kind.PING);
         out.map(2 + sourceFields(ping.source(), ping.sourceAddress()));
-        out.key(Field.NODE);
-        out.text(ping.target());
+        out.key(Field.NODE).text(ping.target());
         sequence(ping.sequence(), out);
         source(ping.source(), ping.sourceAddress(), out);
     }
@@ -290,16 +289,12 @@ final class MessageCodec {
     private static void indirectPing(Message.IndirectPing request, RawWriter out) {
         out.octet(Kind.INDIRECT_PING);
         out.map(5 + sourceFields(request.source(), request.sourceAddress()));
-        out.key(Field.NACK);
-        out.bool(request.nack());
-        out.key(Field.NODE);
-        out.text(request.target());
-        out.key(Field.PORT);
-        out.number(request.targetAddress().port());
+        out.key(Field.NACK).bool(request.nack());
+        out.key(Field.NODE).text(request.target());
+        out.key(Field.PORT).number(request.targetAddress().port());
         sequence(request.sequence(), out);
         source(request.source(), request.sourceAddress(), out);
-        out.key(Field.TARGET);
-        out.ip(request.targetAddress());
+        out.key(Field.TARGET).ip(request.targetAddress());
     }
 
     static void ack(Message.Ack ack, RawWriter out) {
@@ -322,34 +317,24 @@ final class MessageCodec {
     private static void accusation(int kind, Message.News news, String accuser, RawWriter out) {
         out.octet(kind);
         out.map(3);
-        out.key(Field.FROM);
-        out.text(accuser);
-        out.key(Field.INCARNATION);
-        out.number(news.incarnation());
-        out.key(Field.NODE);
-        out.text(news.node());
+        out.key(Field.FROM).text(accuser);
+        out.key(Field.INCARNATION).number(news.incarnation());
+        out.key(Field.NODE).text(news.node());
     }
 
     private static void alive(Message.Alive alive, RawWriter out) {
         out.octet(Kind.ALIVE);
         out.map(6);
-        out.key(Field.ADDR);
-        out.ip(alive.address());
-        out.key(Field.INCARNATION);
-        out.number(alive.incarnation());
-        out.key(Field.META);
-        out.bytes(alive.meta());
-        out.key(Field.NODE);
-        out.text(alive.node());
-        out.key(Field.PORT);
-        out.number(alive.address().port());
-        out.key(Field.VERSIONS);
-        out.versions(alive.versions());
+        out.key(Field.ADDR).ip(alive.address());
+        out.key(Field.INCARNATION).number(alive.incarnation());
+        out.key(Field.META).bytes(alive.meta());
+        out.key(Field.NODE).text(alive.node());
+        out.key(Field.PORT).number(alive.address().port());
+        out.key(Field.VERSIONS).versions(alive.versions());
     }
 
     private static void sequence(int sequence, RawWriter out) {
-        out.key(Field.SEQUENCE);
-        out.number(Integer.toUnsignedLong(sequence));
+        out.key(Field.SEQUENCE).number(Integer.toUnsignedLong(sequence));
     }
 
     /** Counts the optional source fields that are present. memberlist leaves out empty ones. */
@@ -363,16 +348,13 @@ final class MessageCodec {
 
     private static void source(String source, @Nullable Address address, RawWriter out) {
         if (address != null) {
-            out.key(Field.SOURCE_ADDR);
-            out.ip(address);
+            out.key(Field.SOURCE_ADDR).ip(address);
         }
         if (!source.isEmpty()) {
-            out.key(Field.SOURCE_NODE);
-            out.text(source);
+            out.key(Field.SOURCE_NODE).text(source);
         }
         if (address != null && address.port() != 0) {
-            out.key(Field.SOURCE_PORT);
-            out.number(address.port());
+            out.key(Field.SOURCE_PORT).number(address.port());
         }
     }
 }

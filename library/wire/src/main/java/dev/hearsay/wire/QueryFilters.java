@@ -64,10 +64,8 @@ public final class QueryFilters {
                     + MemberlistSizes.text(tag.getKey()));
             out.writer.octet(TAG);
             out.writer.map(2);
-            out.writer.key(Field.EXPRESSION);
-            out.writer.text(tag.getValue());
-            out.writer.key(Field.TAG);
-            out.writer.text(tag.getKey());
+            out.writer.key(Field.EXPRESSION).text(tag.getValue());
+            out.writer.key(Field.TAG).text(tag.getKey());
             filters.add(out.bytes());
         }
         return List.copyOf(filters);

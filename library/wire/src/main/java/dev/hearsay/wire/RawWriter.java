@@ -61,8 +61,10 @@ final class RawWriter {
         container(0x90, 0xDC, elements);
     }
 
-    void key(Field field) {
+    /** Writes a map's key, and returns this writer for its value. */
+    RawWriter key(Field field) {
         at = field.write(buffer, at);
+        return this;
     }
 
     /** Writes an unsigned number; a negative one is taken as 64 bits without a sign. */

@@ -61,11 +61,9 @@ final class SerfCodec {
             out.octet(Kind.SERF_LEAVE);
             out.map(bound.forced() ? 5 : 4);
             if (bound.forced()) {
-                out.key(Field.FORCED);
-                out.bool(true);
+                out.key(Field.FORCED).bool(true);
             }
-            out.key(Field.INCARNATION);
-            out.number(bound.incarnation());
+            out.key(Field.INCARNATION).number(bound.incarnation());
             leave(bound.intent(), out);
         } else if (message instanceof Message.JoinIntent join) {
             out.octet(Kind.SERF_JOIN);
@@ -247,41 +245,32 @@ final class SerfCodec {
             packed.putLong(beat.member()).putInt(beat.counter());
         }
         out.map(1);
-        out.key(Field.NODES);
-        out.bytes(Bytes.adopt(packed.array()));
+        out.key(Field.NODES).bytes(Bytes.adopt(packed.array()));
     }
 
     private static void leave(Message.LeaveIntent leave, RawWriter out) {
         intent(leave.time(), leave.node(), out);
-        out.key(Field.PRUNE);
-        out.bool(leave.prune());
+        out.key(Field.PRUNE).bool(leave.prune());
     }
 
     private static void intent(long time, String node, RawWriter out) {
-        out.key(Field.TIME);
-        out.number(time);
-        out.key(Field.NODE);
-        out.text(node);
+        out.key(Field.TIME).number(time);
+        out.key(Field.NODE).text(node);
     }
 
     private static void event(Message.UserEvent event, RawWriter out) {
         out.octet(Kind.SERF_EVENT);
         out.map(4);
-        out.key(Field.COALESCE);
-        out.bool(event.coalesce());
-        out.key(Field.TIME);
-        out.number(event.time());
-        out.key(Field.NAME);
-        out.text(event.name());
-        out.key(Field.PAYLOAD);
-        out.bytesOrNil(event.payload());
+        out.key(Field.COALESCE).bool(event.coalesce());
+        out.key(Field.TIME).number(event.time());
+        out.key(Field.NAME).text(event.name());
+        out.key(Field.PAYLOAD).bytesOrNil(event.payload());
     }
 
     private static void query(Message.Query query, RawWriter out) {
         out.octet(Kind.SERF_QUERY);
         out.map(11);
-        out.key(Field.ADDR);
-        out.ip(query.asker());
+        out.key(Field.ADDR).ip(query.asker());
         out.key(Field.FILTERS);
         if (query.filters().isEmpty()) {
             out.nil();
@@ -289,54 +278,35 @@ final class SerfCodec {
             out.array(query.filters().size());
             query.filters().forEach(out::bytes);
         }
-        out.key(Field.FLAGS);
-        out.number((query.ack() ? FLAG_ACK : 0) | (query.repeat() ? 0 : FLAG_NO_REPEAT));
-        out.key(Field.ID);
-        out.number(Integer.toUnsignedLong(query.id()));
-        out.key(Field.TIME);
-        out.number(query.time());
-        out.key(Field.NAME);
-        out.text(query.name());
-        out.key(Field.PAYLOAD);
-        out.bytesOrNil(query.payload());
-        out.key(Field.PORT);
-        out.number(query.asker().port());
-        out.key(Field.RELAY_FACTOR);
-        out.number(query.relayFactor());
-        out.key(Field.SOURCE_NODE);
-        out.text(query.source());
-        out.key(Field.TIMEOUT);
-        out.number(query.timeoutNanos());
+        out.key(Field.FLAGS).number((query.ack() ? FLAG_ACK : 0) | (query.repeat() ? 0 : FLAG_NO_REPEAT));
+        out.key(Field.ID).number(Integer.toUnsignedLong(query.id()));
+        out.key(Field.TIME).number(query.time());
+        out.key(Field.NAME).text(query.name());
+        out.key(Field.PAYLOAD).bytesOrNil(query.payload());
+        out.key(Field.PORT).number(query.asker().port());
+        out.key(Field.RELAY_FACTOR).number(query.relayFactor());
+        out.key(Field.SOURCE_NODE).text(query.source());
+        out.key(Field.TIMEOUT).number(query.timeoutNanos());
     }
 
     private static void answer(Message.QueryAnswer answer, RawWriter out) {
         out.octet(Kind.SERF_ANSWER);
         out.map(5);
-        out.key(Field.FLAGS);
-        out.number(answer.ack() ? FLAG_ACK : 0);
-        out.key(Field.FROM);
-        out.text(answer.from());
-        out.key(Field.ID);
-        out.number(Integer.toUnsignedLong(answer.id()));
-        out.key(Field.TIME);
-        out.number(answer.time());
-        out.key(Field.PAYLOAD);
-        out.bytesOrNil(answer.payload());
+        out.key(Field.FLAGS).number(answer.ack() ? FLAG_ACK : 0);
+        out.key(Field.FROM).text(answer.from());
+        out.key(Field.ID).number(Integer.toUnsignedLong(answer.id()));
+        out.key(Field.TIME).number(answer.time());
+        out.key(Field.PAYLOAD).bytesOrNil(answer.payload());
     }
 
     private static void relay(Message.Relay relay, RawWriter out) {
         out.octet(Kind.SERF_RELAY);
         out.map(2);
-        out.key(Field.DEST_ADDR);
-        out.map(3);
-        out.key(Field.IP);
-        out.ip(relay.to());
-        out.key(Field.PORT);
-        out.number(relay.to().port());
-        out.key(Field.ZONE);
-        out.text("");
-        out.key(Field.DEST_NAME);
-        out.text(relay.name());
+        out.key(Field.DEST_ADDR).map(3);
+        out.key(Field.IP).ip(relay.to());
+        out.key(Field.PORT).number(relay.to().port());
+        out.key(Field.ZONE).text("");
+        out.key(Field.DEST_NAME).text(relay.name());
         write(relay.message(), out);
     }
 }

@@ -107,40 +107,31 @@ final class SerfPushPullCodec {
 
     private static void eventsOfATime(List<Message.UserEvent> events, RawWriter out) {
         out.map(2);
-        out.key(Field.EVENTS);
-        out.array(events.size());
+        out.key(Field.EVENTS).array(events.size());
         for (Message.UserEvent event : events) {
             out.map(2);
-            out.key(Field.NAME);
-            out.text(event.name());
-            out.key(Field.PAYLOAD);
-            out.bytesOrNil(event.payload());
+            out.key(Field.NAME).text(event.name());
+            out.key(Field.PAYLOAD).bytesOrNil(event.payload());
         }
-        out.key(Field.TIME);
-        out.number(events.get(0).time());
+        out.key(Field.TIME).number(events.get(0).time());
     }
 
     /** Writes all six fields, names in sorted order, so that equal states are equal bytes. */
     static void write(SerfState state, int eventPlaces, RawWriter out) {
         out.octet(Kind.SERF_PUSH_PULL);
         out.map(6);
-        out.key(Field.EVENT_TIME);
-        out.number(state.eventTime());
+        out.key(Field.EVENT_TIME).number(state.eventTime());
         out.key(Field.EVENTS);
         events(state.events(), eventPlaces, out);
-        out.key(Field.TIME);
-        out.number(state.time());
-        out.key(Field.LEFT_MEMBERS);
-        out.array(state.left().size());
+        out.key(Field.TIME).number(state.time());
+        out.key(Field.LEFT_MEMBERS).array(state.left().size());
         List<String> left = new ArrayList<>(state.left());
         left.sort(Comparator.naturalOrder());
         for (String name : left) {
             out.text(name);
         }
-        out.key(Field.QUERY_TIME);
-        out.number(state.queryTime());
-        out.key(Field.STATUS_TIMES);
-        out.map(state.statusTimes().size());
+        out.key(Field.QUERY_TIME).number(state.queryTime());
+        out.key(Field.STATUS_TIMES).map(state.statusTimes().size());
         List<StatusTime> times = new ArrayList<>(state.statusTimes());
         times.sort(Comparator.comparing(StatusTime::node));
         for (StatusTime status : times) {

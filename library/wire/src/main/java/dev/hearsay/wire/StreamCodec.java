@@ -136,14 +136,12 @@ public final class StreamCodec {
             digest(digest, out);
         } else if (message instanceof StreamMessage.Delta delta) {
             frame(Kind.EXTENSION_DELTA, MemberlistSizes.deltaFrame(delta), 1, out);
-            out.key(Field.PARTS);
-            out.bytes(delta.parts());
+            out.key(Field.PARTS).bytes(delta.parts());
             pushPull(delta.content(), eventPlaces, out);
         } else {
             out.octet(Kind.REFUSAL);
             out.map(1);
-            out.key(Field.ERROR);
-            out.text(((StreamMessage.Refusal) message).reason());
+            out.key(Field.ERROR).text(((StreamMessage.Refusal) message).reason());
         }
         return bytes;
     }
@@ -157,32 +155,23 @@ public final class StreamCodec {
     private static void userHeader(int length, RawWriter out) {
         out.octet(Kind.USER);
         out.map(1);
-        out.key(Field.USER_MESSAGE_LENGTH);
-        out.number(length);
+        out.key(Field.USER_MESSAGE_LENGTH).number(length);
     }
 
     private static void guard(StreamMessage.Guard guard, RawWriter out) {
         frame(Kind.EXTENSION_GUARD, MemberlistSizes.guardFrame(guard), 2, out);
-        out.key(Field.INCARNATION);
-        out.number(guard.incarnation());
-        out.key(Field.NODE);
-        out.text(guard.node());
+        out.key(Field.INCARNATION).number(guard.incarnation());
+        out.key(Field.NODE).text(guard.node());
     }
 
     private static void digest(StreamMessage.Digest digest, RawWriter out) {
         frame(Kind.EXTENSION_DIGEST, MemberlistSizes.digestFrame(digest), 6, out);
-        out.key(Field.EVENT_TIME);
-        out.number(digest.eventTime());
-        out.key(Field.EVENTS);
-        out.u64(digest.events());
-        out.key(Field.TIME);
-        out.number(digest.time());
-        out.key(Field.PARTS);
-        out.bytes(digest.parts());
-        out.key(Field.QUERY_TIME);
-        out.number(digest.queryTime());
-        out.key(Field.SUM);
-        out.u64(digest.sum());
+        out.key(Field.EVENT_TIME).number(digest.eventTime());
+        out.key(Field.EVENTS).u64(digest.events());
+        out.key(Field.TIME).number(digest.time());
+        out.key(Field.PARTS).bytes(digest.parts());
+        out.key(Field.QUERY_TIME).number(digest.queryTime());
+        out.key(Field.SUM).u64(digest.sum());
     }
 
     /** Writes the headers of a user message that is an extension frame of that length, up to the entries of its map. */
@@ -202,12 +191,9 @@ public final class StreamCodec {
                 : upper instanceof StreamMessage.UserState user ? user.content().length() : 0;
         out.octet(Kind.PUSH_PULL);
         out.map(3);
-        out.key(Field.JOIN);
-        out.bool(state.join());
-        out.key(Field.NODES);
-        out.number(claims.size());
-        out.key(Field.USER_STATE_LENGTH);
-        out.number(upperLength);
+        out.key(Field.JOIN).bool(state.join());
+        out.key(Field.NODES).number(claims.size());
+        out.key(Field.USER_STATE_LENGTH).number(upperLength);
         for (Claim claim : claims) {
             claim(claim, out);
         }
@@ -220,19 +206,12 @@ public final class StreamCodec {
 
     private static void claim(Claim claim, RawWriter out) {
         out.map(7);
-        out.key(Field.ADDR);
-        out.ip(claim.address());
-        out.key(Field.INCARNATION);
-        out.number(claim.incarnation());
-        out.key(Field.META);
-        out.bytes(claim.meta());
-        out.key(Field.NAME);
-        out.text(claim.node());
-        out.key(Field.PORT);
-        out.number(claim.address().port());
-        out.key(Field.STATE);
-        out.number(ClaimStates.number(claim.state()));
-        out.key(Field.VERSIONS);
-        out.versions(claim.versions());
+        out.key(Field.ADDR).ip(claim.address());
+        out.key(Field.INCARNATION).number(claim.incarnation());
+        out.key(Field.META).bytes(claim.meta());
+        out.key(Field.NAME).text(claim.node());
+        out.key(Field.PORT).number(claim.address().port());
+        out.key(Field.STATE).number(ClaimStates.number(claim.state()));
+        out.key(Field.VERSIONS).versions(claim.versions());
     }
 }
