@@ -41,18 +41,12 @@ public enum Capability {
     private static final Set<Capability> OURS =
             Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS)));
 
-    private static final Set<Capability> WITH_HEARTBEATS = Collections.unmodifiableSet(with(OURS, HEARTBEATS));
+    private static final Set<Capability> WITH_HEARTBEATS = Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
 
     private final String text;
 
     Capability(String text) {
         this.text = text;
-    }
-
-    private static Set<Capability> with(Set<Capability> some, Capability another) {
-        Set<Capability> all = EnumSet.copyOf(some);
-        all.add(another);
-        return all;
     }
 
     /** Returns the capabilities of a node of this release that probes, as an immutable set in the order of the bits. */

@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +29,7 @@ public final class ConflictMessages {
         if (holder == null) {
             return NOBODY;
         }
-        Map<String, String> tags = new TreeMap<>(holder.tags());
+        SortedMap<String, String> tags = new TreeMap<>(holder.tags());
         RawBytes out = new RawBytes(size(holder, tags));
         RawWriter writer = out.writer;
         writer.octet(Kind.SERF_CONFLICT_ANSWER);
@@ -43,15 +44,11 @@ public final class ConflictMessages {
         writer.key(Field.PROTOCOL_MAX).number(holder.versions().protocolMax());
         writer.key(Field.PROTOCOL_MIN).number(holder.versions().protocolMin());
         writer.key(Field.STATUS).number(holder.status());
-        writer.key(Field.TAGS).map(tags.size());
-        tags.forEach((key, value) -> {
-            writer.text(key);
-            writer.text(value);
-        });
+        Tags.write(tags, writer.key(Field.TAGS));
         return out.bytes();
     }
 
-    private static int size(Holder holder, Map<String, String> tags) {
+    private static int size(Holder holder, SortedMap<String, String> tags) {
         Versions versions = holder.versions();
         int size = 2 + Field.ADDR.size() + MemberlistSizes.ip(holder.address());
         size += size(Field.DELEGATE_CUR, versions.delegate());
@@ -63,11 +60,7 @@ public final class ConflictMessages {
         size += size(Field.PROTOCOL_MAX, versions.protocolMax());
         size += size(Field.PROTOCOL_MIN, versions.protocolMin());
         size += size(Field.STATUS, holder.status());
-        size += Field.TAGS.size() + MemberlistSizes.container(tags.size());
-        for (Map.Entry<String, String> tag : tags.entrySet()) {
-            size += MemberlistSizes.text(tag.getKey()) + MemberlistSizes.text(tag.getValue());
-        }
-        return size;
+        return size + Field.TAGS.size() + (int) Tags.size(tags);
     }
 
     private static int size(Field field, int value) {
@@ -84,9 +77,7 @@ public final class ConflictMessages {
         if (bytes.length == 0 || bytes[0] != Kind.SERF_CONFLICT_ANSWER) {
             throw new WireException(DropReason.UNKNOWN_KIND, "not an answer to a name conflict query");
         }
-        RawReader in = new RawReader();
-        in.reset(bytes, 1, bytes.length);
-        Fields fields = new Fields(in);
+        Fields fields = new Fields(RawReader.afterKind(bytes));
         fields.read(Field.ADDR.bit() | Field.PORT.bit());
         return fields.optionalAddress(Field.ADDR, Field.PORT);
     }

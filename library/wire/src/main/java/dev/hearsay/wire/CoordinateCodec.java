@@ -31,11 +31,6 @@ final class CoordinateCodec {
 
     static void write(Coordinate coordinate, RawWriter out) {
         out.octet(VERSION);
-        map(coordinate, out);
-    }
-
-    /** Writes the map alone. */
-    private static void map(Coordinate coordinate, RawWriter out) {
         out.map(4);
         out.key(Field.ADJUSTMENT).real(coordinate.adjustment());
         out.key(Field.ERROR).real(coordinate.error());

@@ -206,8 +206,7 @@ final class Fields {
             case REAL -> values[index] = Double.doubleToRawLongBits(in.real());
             case RAW -> {
                 values[index] = in.raw();
-                starts[index] = in.position();
-                in.position(starts[index] + (int) values[index]);
+                starts[index] = in.position() - (int) values[index];
             }
             default -> {
                 starts[index] = in.position();

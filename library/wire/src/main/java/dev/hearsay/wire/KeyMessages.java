@@ -51,7 +51,8 @@ public final class KeyMessages {
      * @throws WireException if the payload has no valid key
      */
     public static GossipKey readRequest(Bytes payload) throws WireException {
-        Fields fields = fields(payload, Kind.SERF_KEY_REQUEST, Field.KEY.bit());
+        Fields fields = new Fields(open(payload, Kind.SERF_KEY_REQUEST));
+        fields.read(Field.KEY.bit());
         try {
             return GossipKey.of(fields.bytes(Field.KEY, KEY_TEXT_BYTES).toArray());
         } catch (IllegalArgumentException e) {
@@ -95,8 +96,9 @@ public final class KeyMessages {
      * @throws WireException if the payload is not such an answer
      */
     public static Answer readAnswer(Bytes payload) throws WireException {
-        RawReader in = new RawReader();
-        Fields fields = fields(payload, Kind.SERF_KEY_ANSWER, ANSWER_FIELDS, in);
+        RawReader in = open(payload, Kind.SERF_KEY_ANSWER);
+        Fields fields = new Fields(in);
+        fields.read(ANSWER_FIELDS);
         List<String> keys = new ArrayList<>();
         String message = fields.prose(Field.MESSAGE, MESSAGE_BYTES);
         String primary = fields.text(Field.PRIMARY_KEY, KEY_TEXT_BYTES);
@@ -104,32 +106,22 @@ public final class KeyMessages {
         if (fields.enter(Field.KEYS)) {
             int count = in.array();
             for (int i = 0; i < count; i++) {
-                int length = in.raw();
-                int start = in.position();
-                String key = length > KEY_TEXT_BYTES ? null : Utf8.strict(in.source(), start, length);
+                String key = in.text(KEY_TEXT_BYTES);
                 if (key == null) {
                     throw new WireException(
                             DropReason.MALFORMED, "an entry in the list of keys is too long or not UTF-8");
                 }
                 keys.add(key);
-                in.position(start + length);
             }
         }
         return new Answer(List.copyOf(keys), message, primary, result);
     }
 
-    private static Fields fields(Bytes payload, int kind, long wanted) throws WireException {
-        return fields(payload, kind, wanted, new RawReader());
-    }
-
-    private static Fields fields(Bytes payload, int kind, long wanted, RawReader in) throws WireException {
+    private static RawReader open(Bytes payload, int kind) throws WireException {
         byte[] bytes = payload.toArray();
         if (bytes.length == 0 || bytes[0] != kind) {
             throw new WireException(DropReason.UNKNOWN_KIND, "not Serf's message " + kind + " about keys");
         }
-        in.reset(bytes, 1, bytes.length);
-        Fields fields = new Fields(in);
-        fields.read(wanted);
-        return fields;
+        return RawReader.afterKind(bytes);
     }
 }

@@ -73,9 +73,8 @@ public final class LinkCodec {
     public int seal(ByteBuffer record) {
         int length = record.limit() - HEADER_BYTES - TRAILER_BYTES;
         long number = recordsOut++;
-        WireConfig now = config.get();
-        Keyring keyring = now.keyring();
-        if (keyring == null || !now.verifyOutgoing()) {
+        Keyring keyring = config.get().encrypting();
+        if (keyring == null) {
             record.putInt(0, length);
             return HEADER_BYTES + length;
         }

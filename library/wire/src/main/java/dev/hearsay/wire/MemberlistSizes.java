@@ -190,7 +190,7 @@ public final class MemberlistSizes implements Sizes {
 
     private static long pushPull(StreamMessage.PushPull state) {
         List<Claim> claims = state.claims();
-        long userState = upper(state.upper());
+        long userState = upper(state.upper(), SerfPushPullCodec.EVENT_PLACES);
         long total = userState + PUSH_PULL + number(claims.size()) + number(userState);
         for (int i = 0; i < claims.size(); i++) {
             Claim claim = claims.get(i);
@@ -199,9 +199,9 @@ public final class MemberlistSizes implements Sizes {
         return total;
     }
 
-    private static long upper(StreamMessage.@Nullable UpperState upper) {
+    static long upper(StreamMessage.@Nullable UpperState upper, int eventPlaces) {
         if (upper instanceof StreamMessage.SerfState intents) {
-            return SerfPushPullCodec.size(intents, SerfPushPullCodec.EVENT_PLACES);
+            return SerfPushPullCodec.size(intents, eventPlaces);
         }
         return upper instanceof StreamMessage.UserState user ? user.content().length() : 0;
     }

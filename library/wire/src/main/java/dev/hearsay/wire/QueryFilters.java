@@ -90,13 +90,13 @@ public final class QueryFilters {
 
     private static Filter read(Bytes filter) {
         byte[] bytes = filter.toArray();
-        RawReader in = new RawReader();
-        in.reset(bytes, 1, bytes.length);
+        RawReader in = RawReader.afterKind(bytes);
         try {
             if (bytes.length > 0 && bytes[0] == NAMES) {
                 Set<String> names = new HashSet<>();
                 for (int left = in.array(); left > 0; left--) {
-                    names.add(text(in));
+                    String text = in.text(Integer.MAX_VALUE);
+                    names.add(text == null ? "" : text);
                 }
                 return (name, tags) -> names.contains(name);
             }
@@ -112,14 +112,6 @@ public final class QueryFilters {
             return (name, tags) -> false;
         }
         return (name, tags) -> false;
-    }
-
-    private static String text(RawReader in) throws WireException {
-        int length = in.raw();
-        int start = in.position();
-        in.position(start + length);
-        String text = Utf8.strict(in.source(), start, length);
-        return text == null ? "" : text;
     }
 
     /**

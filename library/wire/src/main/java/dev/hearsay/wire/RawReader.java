@@ -1,5 +1,7 @@
 package dev.hearsay.wire;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Reads old and new msgpack: it treats raw, str and bin alike, and likewise all forms of integers. Lengths are checked
  * against the bytes that are there before anybody can allocate for them. Reusable; never outlives the bytes it reads.
@@ -27,6 +29,13 @@ final class RawReader {
         source = bytes;
         at = from;
         end = to;
+    }
+
+    /** Returns a reader of all that follows the first byte, which tells the kind. */
+    static RawReader afterKind(byte[] bytes) {
+        RawReader in = new RawReader();
+        in.reset(bytes, 1, bytes.length);
+        return in;
     }
 
     byte[] source() {
@@ -76,7 +85,7 @@ final class RawReader {
         return container(Type.ARRAY, 1, "an array");
     }
 
-    /** Begins a byte string and returns its length; the bytes follow at {@link #position()} and are all there. */
+    /** Passes a byte string and returns its length. Its bytes end at the new position. */
     int raw() throws WireException {
         if (peek() != Type.RAW) {
             throw unexpected("a byte string");
@@ -90,7 +99,14 @@ final class RawReader {
             length = take(1 << (head < 0xD9 ? head - 0xC4 : head - 0xD9));
         }
         need(length);
+        at += (int) length;
         return (int) length;
+    }
+
+    /** Reads a byte string as text. Returns null if it has more bytes than allowed, or is not UTF-8. */
+    @Nullable String text(int most) throws WireException {
+        int length = raw();
+        return length > most ? null : Utf8.strict(source, at - length, length);
     }
 
     /**
@@ -102,9 +118,7 @@ final class RawReader {
             skip();
             return -1;
         }
-        int length = raw();
-        at += length;
-        return length;
+        return raw();
     }
 
     boolean bool() throws WireException {

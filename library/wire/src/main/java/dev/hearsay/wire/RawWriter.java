@@ -82,18 +82,17 @@ final class RawWriter {
             u32((int) value);
         } else {
             octet(0xCF);
-            u32((int) (value >>> 32));
-            u32((int) value);
+            bits64(value);
         }
     }
 
     void text(String value) {
-        rawHeader(Utf8.length(value));
+        raw(Utf8.length(value));
         at = Utf8.write(value, buffer, at);
     }
 
     void bytes(Bytes value) {
-        rawHeader(value.length());
+        raw(value.length());
         octets(value);
     }
 
@@ -109,9 +108,7 @@ final class RawWriter {
     /** Writes a double, always in eight bytes. */
     void real(double value) {
         octet(0xCB);
-        long bits = Double.doubleToLongBits(value);
-        u32((int) (bits >>> 32));
-        u32((int) bits);
+        bits64(Double.doubleToLongBits(value));
     }
 
     /** Writes the lowest {@code bytes} bytes of a number, big-endian and without a header. */
@@ -138,21 +135,28 @@ final class RawWriter {
 
     /** Writes the header of a byte string whose bytes follow. */
     void raw(int length) {
-        rawHeader(length);
+        if (length < 32) {
+            octet(FIXRAW | length);
+        } else if (length < 0x10000) {
+            octet(RAW16);
+            u16(length);
+        } else {
+            octet(RAW32);
+            u32(length);
+        }
     }
 
     /** Writes the start of an array as a byte string. */
     void bytes(byte[] source, int length) {
-        rawHeader(length);
+        raw(length);
         System.arraycopy(source, 0, buffer, at, length);
         at += length;
     }
 
     /** Writes eight bytes, the highest first, as a byte string. */
     void u64(long value) {
-        rawHeader(Long.BYTES);
-        u32((int) (value >>> 32));
-        u32((int) value);
+        raw(Long.BYTES);
+        bits64(value);
     }
 
     /** Writes the bytes alone, without a header. */
@@ -163,32 +167,20 @@ final class RawWriter {
 
     /** Writes the IP address in the width it arrived in. */
     void ip(Address value) {
-        rawHeader(value.ipLength());
+        raw(value.ipLength());
         value.copyIpTo(buffer, at);
         at += value.ipLength();
     }
 
     /** Writes memberlist's {@code Vsn}. It always has six bytes, because old releases crash on fewer. */
     void versions(Versions value) {
-        rawHeader(6);
+        raw(6);
         octet(value.protocolMin());
         octet(value.protocolMax());
         octet(value.protocol());
         octet(value.delegateMin());
         octet(value.delegateMax());
         octet(value.delegate());
-    }
-
-    private void rawHeader(int length) {
-        if (length < 32) {
-            octet(FIXRAW | length);
-        } else if (length < 0x10000) {
-            octet(RAW16);
-            u16(length);
-        } else {
-            octet(RAW32);
-            u32(length);
-        }
     }
 
     private void container(int fixed, int wide, int count) {
@@ -212,5 +204,10 @@ final class RawWriter {
     private void u32(int value) {
         u32At(at, value);
         at += 4;
+    }
+
+    private void bits64(long value) {
+        u32((int) (value >>> 32));
+        u32((int) value);
     }
 }

@@ -78,23 +78,24 @@ final class SerfCodec {
         } else if (message instanceof Message.Relay relay) {
             relay(relay, out);
         } else if (message instanceof Message.Heartbeats heartbeats) {
-            out.octet(Kind.HEARSAY);
-            out.octet(Kind.EXTENSION_VERSION);
-            out.octet(Kind.EXTENSION_HEARTBEATS);
+            extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_HEARTBEATS, out);
             heartbeats(heartbeats, out);
         } else if (message instanceof Message.Extension frame) {
-            out.octet(Kind.HEARSAY);
-            out.octet(frame.version());
-            out.octet(frame.kind());
+            extension(frame.version(), frame.kind(), out);
             out.octets(frame.body());
         } else if (message instanceof Message.State state) {
-            out.octet(Kind.HEARSAY);
-            out.octet(Kind.EXTENSION_VERSION);
-            out.octet(Kind.EXTENSION_STATE);
+            extension(Kind.EXTENSION_VERSION, Kind.EXTENSION_STATE, out);
             StateCodec.write(state.frame(), out);
         } else {
             out.octets(((Message.User) message).content());
         }
+    }
+
+    /** Writes the head of an extension frame. */
+    static void extension(int version, int kind, RawWriter out) {
+        out.octet(Kind.HEARSAY);
+        out.octet(version);
+        out.octet(kind);
     }
 
     /** Reads a message. One of an unknown kind is returned as plain bytes. */
@@ -168,9 +169,7 @@ final class SerfCodec {
         List<Bytes> filters = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int length = in.raw();
-            int start = in.position();
-            filters.add(Bytes.adopt(Arrays.copyOfRange(in.source(), start, start + length)));
-            in.position(start + length);
+            filters.add(Bytes.adopt(Arrays.copyOfRange(in.source(), in.position() - length, in.position())));
         }
         return List.copyOf(filters);
     }

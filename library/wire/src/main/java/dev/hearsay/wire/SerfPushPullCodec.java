@@ -199,10 +199,7 @@ final class SerfPushPullCodec {
         }
         List<Message.UserEvent> events = new ArrayList<>();
         for (int i = 0; i < places; i++) {
-            int start = in.position();
-            in.skip();
-            int end = in.position();
-            in.position(start);
+            int end = endOfNext();
             try {
                 if (in.peek() != RawReader.Type.NIL) {
                     eventsOfATime(events);
@@ -221,10 +218,7 @@ final class SerfPushPullCodec {
         long time = ofTime.number(Field.TIME, Long.MAX_VALUE);
         int count = ofTime.enter(Field.EVENTS) ? in.array() : 0;
         for (int i = 0; i < count; i++) {
-            int start = in.position();
-            in.skip();
-            int end = in.position();
-            in.position(start);
+            int end = endOfNext();
             try {
                 ofEvent.read(Field.NAME.bit() | Field.PAYLOAD.bit());
                 if (into.size() >= Limits.EVENTS) {
@@ -240,6 +234,15 @@ final class SerfPushPullCodec {
             }
             in.position(end);
         }
+    }
+
+    /** Returns where the next object ends, and stays before it. */
+    private int endOfNext() throws WireException {
+        int start = in.position();
+        in.skip();
+        int end = in.position();
+        in.position(start);
+        return end;
     }
 
     private List<String> names() throws WireException {

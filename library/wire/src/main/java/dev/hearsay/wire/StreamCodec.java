@@ -177,23 +177,18 @@ public final class StreamCodec {
     /** Writes the headers of a user message that is an extension frame of that length, up to the entries of its map. */
     private static void frame(int kind, int length, int entries, RawWriter out) {
         userHeader(length, out);
-        out.octet(Kind.HEARSAY);
-        out.octet(Kind.EXTENSION_VERSION);
-        out.octet(kind);
+        SerfCodec.extension(Kind.EXTENSION_VERSION, kind, out);
         out.map(entries);
     }
 
     private static void pushPull(StreamMessage.PushPull state, int eventPlaces, RawWriter out) {
         List<Claim> claims = state.claims();
         StreamMessage.UpperState upper = state.upper();
-        long upperLength = upper instanceof StreamMessage.SerfState intents
-                ? SerfPushPullCodec.size(intents, eventPlaces)
-                : upper instanceof StreamMessage.UserState user ? user.content().length() : 0;
         out.octet(Kind.PUSH_PULL);
         out.map(3);
         out.key(Field.JOIN).bool(state.join());
         out.key(Field.NODES).number(claims.size());
-        out.key(Field.USER_STATE_LENGTH).number(upperLength);
+        out.key(Field.USER_STATE_LENGTH).number(MemberlistSizes.upper(upper, eventPlaces));
         for (Claim claim : claims) {
             claim(claim, out);
         }

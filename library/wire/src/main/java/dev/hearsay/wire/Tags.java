@@ -29,10 +29,7 @@ public final class Tags {
     public static Bytes encode(Map<String, String> tags, Set<Capability> capabilities) {
         SortedMap<String, String> sorted = new TreeMap<>(tags);
         int trailer = Trailer.size(capabilities);
-        long size = 1L + header(sorted.size(), 16) + trailer;
-        for (Map.Entry<String, String> tag : sorted.entrySet()) {
-            size += size(tag.getKey()) + size(tag.getValue());
-        }
+        long size = 1L + size(sorted) + trailer;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags take " + (size - trailer) + " bytes encoded"
                     + (trailer == 0 ? "" : ", and the capabilities after them " + trailer) + ": must be at most "
@@ -41,11 +38,7 @@ public final class Tags {
         byte[] meta = new byte[(int) size];
         RawWriter out = new RawWriter(meta, 0);
         out.octet(MAGIC);
-        out.map(sorted.size());
-        for (Map.Entry<String, String> tag : sorted.entrySet()) {
-            out.text(tag.getKey());
-            out.text(tag.getValue());
-        }
+        write(sorted, out);
         Trailer.write(capabilities, out);
         return Bytes.adopt(meta);
     }
@@ -60,8 +53,7 @@ public final class Tags {
         if (bytes.length == 0 || (bytes[0] & 0xFF) != MAGIC) {
             return Collections.singletonMap(ROLE, new String(bytes, StandardCharsets.UTF_8));
         }
-        RawReader in = new RawReader();
-        in.reset(bytes, 1, bytes.length);
+        RawReader in = RawReader.afterKind(bytes);
         try {
             SortedMap<String, String> tags = new TreeMap<>();
             int entries = in.map();
@@ -79,8 +71,7 @@ public final class Tags {
         if (meta.length() == 0 || (meta.at(0) & 0xFF) != MAGIC) {
             return meta.length();
         }
-        RawReader in = new RawReader();
-        in.reset(meta.toArray(), 1, meta.length());
+        RawReader in = RawReader.afterKind(meta.toArray());
         try {
             int entries = in.map();
             for (int i = 0; i < 2 * entries; i++) {
@@ -103,17 +94,24 @@ public final class Tags {
             in.skip();
             return 0;
         }
-        int length = in.raw();
-        in.position(in.position() + length);
-        return length;
+        return in.raw();
     }
 
-    private static long size(String text) {
-        long length = Utf8.length(text);
-        return header(length, 32) + length;
+    /** Returns the length of what {@link #write} writes. */
+    static long size(SortedMap<String, String> tags) {
+        long size = MemberlistSizes.container(tags.size());
+        for (Map.Entry<String, String> tag : tags.entrySet()) {
+            size += (long) MemberlistSizes.text(tag.getKey()) + MemberlistSizes.text(tag.getValue());
+        }
+        return size;
     }
 
-    private static int header(long length, int fixed) {
-        return length < fixed ? 1 : length < 0x10000 ? 3 : 5;
+    /** Writes the tags as a msgpack map. */
+    static void write(SortedMap<String, String> tags, RawWriter out) {
+        out.map(tags.size());
+        for (Map.Entry<String, String> tag : tags.entrySet()) {
+            out.text(tag.getKey());
+            out.text(tag.getValue());
+        }
     }
 }

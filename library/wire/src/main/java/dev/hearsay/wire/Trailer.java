@@ -118,13 +118,10 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         }
         byte[] marked = Arrays.copyOf(meta.toArray(), size);
         RawWriter out = new RawWriter(marked, meta.length());
-        out.octet(MAGIC >> 8);
-        out.octet(MAGIC);
+        out.u16(MAGIC);
         out.octet(version);
         out.octet(length);
-        for (int i = length - 1; i >= 0; i--) {
-            out.octet(value >> (Byte.SIZE * i));
-        }
+        out.fixed(value, length);
         return Bytes.adopt(marked);
     }
 
@@ -151,8 +148,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         for (Capability capability : capabilities) {
             bits[capability.ordinal() / Byte.SIZE] |= (byte) (1 << capability.ordinal() % Byte.SIZE);
         }
-        out.octet(MAGIC >> 8);
-        out.octet(MAGIC);
+        out.u16(MAGIC);
         out.octet(VERSION);
         out.octet(bits.length);
         out.octets(Bytes.adopt(bits));
