@@ -44,7 +44,13 @@ public final class Adversary {
         private final StreamMessage request;
 
         Question(SimNode to, StreamMessage request) {
-            super(engine.now(), to, engine.nodes().size(), Adversary.this.sequence++);
+            super(
+                    engine.now(),
+                    to,
+                    engine.nodes().size(),
+                    Adversary.this.sequence++,
+                    engine.look(request).kind(),
+                    engine.look(request).hash());
             this.request = request;
         }
 
@@ -63,16 +69,6 @@ public final class Adversary {
             to.core()
                     .onStreamRequest(
                             to.accept(reply -> replies.add(engine.carry(node, node, reply))), request, localNow, to);
-        }
-
-        @Override
-        int kind() {
-            return engine.look(request).kind();
-        }
-
-        @Override
-        long digest() {
-            return engine.look(request).hash();
         }
 
         @Override

@@ -4,9 +4,17 @@ package dev.hearsay.sim;
 abstract class Input extends Occurrence {
     final SimNode node;
 
-    Input(long time, SimNode node, int from, long sequence) {
+    /** What kind of input this is, one of {@link Digest}'s numbers. */
+    final int kind;
+
+    /** A hash of the input's content. */
+    final long digest;
+
+    Input(long time, SimNode node, int from, long sequence, int kind, long digest) {
         super(time, node.index(), from, sequence);
         this.node = node;
+        this.kind = kind;
+        this.digest = digest;
     }
 
     /** Returns whether the input is obsolete: its process is gone, or its stream was answered already. */
@@ -14,12 +22,6 @@ abstract class Input extends Occurrence {
 
     /** Hands the input over. Called only while a process runs there and {@link #stale} is false. */
     abstract void deliver(SimProcess process, long localNow);
-
-    /** Returns what kind of input this is, one of {@link Digest}'s numbers. */
-    abstract int kind();
-
-    /** Returns a hash of the input's content. */
-    abstract long digest();
 
     /** Returns the input's content, for people. */
     abstract Object content();

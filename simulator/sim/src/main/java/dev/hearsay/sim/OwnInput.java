@@ -4,8 +4,8 @@ package dev.hearsay.sim;
 abstract class OwnInput extends Input {
     final SimProcess process;
 
-    OwnInput(long time, SimProcess process, long sequence) {
-        super(time, process.node(), process.node().index(), sequence);
+    OwnInput(long time, SimProcess process, long sequence, int kind, long digest) {
+        super(time, process.node(), process.node().index(), sequence, kind, digest);
         this.process = process;
     }
 

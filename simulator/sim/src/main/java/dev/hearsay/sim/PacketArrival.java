@@ -10,8 +10,6 @@ final class PacketArrival extends Input {
     private final Address destination;
     private final Message message;
     private final int bytes;
-    private final int kind;
-    private final long digest;
 
     /**
      * A packet in transit.
@@ -24,14 +22,12 @@ final class PacketArrival extends Input {
 
     /** A packet on its way from the machine with that index. Its fields are copied, so that a waiting packet is one object. */
     PacketArrival(Engine engine, long time, SimNode to, int from, long sequence, Packet packet) {
-        super(time, to, from, sequence);
+        super(time, to, from, sequence, packet.kind(), packet.digest());
         this.engine = engine;
         this.source = packet.source();
         this.destination = to.address();
         this.message = packet.message();
         this.bytes = packet.bytes();
-        this.kind = packet.kind();
-        this.digest = packet.digest();
     }
 
     @Override
@@ -51,16 +47,6 @@ final class PacketArrival extends Input {
         node.bytesReceived += bytes;
         // Nothing is encrypted here: an answer may be as long as its packet.
         to.core().onMessage(source, message, engine.sizes().packet(message), localNow, to);
-    }
-
-    @Override
-    int kind() {
-        return kind;
-    }
-
-    @Override
-    long digest() {
-        return digest;
     }
 
     @Override

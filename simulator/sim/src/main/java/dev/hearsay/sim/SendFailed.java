@@ -7,23 +7,13 @@ final class SendFailed extends OwnInput {
     private final Address address;
 
     SendFailed(long time, SimProcess process, long sequence, Address address) {
-        super(time, process, sequence);
+        super(time, process, sequence, Digest.SEND_FAILURE, address.hashCode());
         this.address = address;
     }
 
     @Override
     void deliver(SimProcess to, long localNow) {
         to.core().onSendFailed(address, localNow, to);
-    }
-
-    @Override
-    int kind() {
-        return Digest.SEND_FAILURE;
-    }
-
-    @Override
-    long digest() {
-        return address.hashCode();
     }
 
     @Override

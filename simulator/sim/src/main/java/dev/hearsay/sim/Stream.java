@@ -232,7 +232,7 @@ final class Stream {
     /** The request reaches the acceptor. */
     private final class Request extends Input {
         Request(long time, SimNode to, SimNode from) {
-            super(time, to, from.index(), from.nextSequence());
+            super(time, to, from.index(), from.nextSequence(), Stream.this.kind, Stream.this.digest);
         }
 
         @Override
@@ -266,16 +266,6 @@ final class Stream {
         }
 
         @Override
-        int kind() {
-            return kind;
-        }
-
-        @Override
-        long digest() {
-            return digest;
-        }
-
-        @Override
         Object content() {
             return request;
         }
@@ -286,7 +276,13 @@ final class Stream {
         private final SimProcess side;
 
         Break(long time, SimProcess side) {
-            super(time, side.node(), opener.node().index(), opener.node().nextSequence());
+            super(
+                    time,
+                    side.node(),
+                    opener.node().index(),
+                    opener.node().nextSequence(),
+                    Digest.STREAM_FAILURE,
+                    BROKEN);
             this.side = side;
         }
 
@@ -308,16 +304,6 @@ final class Stream {
         }
 
         @Override
-        int kind() {
-            return Digest.STREAM_FAILURE;
-        }
-
-        @Override
-        long digest() {
-            return BROKEN;
-        }
-
-        @Override
         Object content() {
             return "broken " + request;
         }
@@ -329,7 +315,13 @@ final class Stream {
         private final @Nullable StreamFailure failure;
 
         Answer(long time, int from, long sequence, @Nullable StreamMessage reply, @Nullable StreamFailure failure) {
-            super(time, opener.node(), from, sequence);
+            super(
+                    time,
+                    opener.node(),
+                    from,
+                    sequence,
+                    reply == null ? Digest.STREAM_FAILURE : engine.look(reply).kind(),
+                    reply != null ? engine.look(reply).hash() : failure == null ? -1 : failure.ordinal());
             this.reply = reply;
             this.failure = failure;
         }
@@ -370,16 +362,6 @@ final class Stream {
             } else {
                 to.core().onStreamFailed(id, failure, failure.text(), localNow, to);
             }
-        }
-
-        @Override
-        int kind() {
-            return reply == null ? Digest.STREAM_FAILURE : engine.look(reply).kind();
-        }
-
-        @Override
-        long digest() {
-            return reply != null ? engine.look(reply).hash() : failure == null ? -1 : failure.ordinal();
         }
 
         @Override

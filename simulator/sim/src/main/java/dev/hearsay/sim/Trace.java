@@ -39,8 +39,8 @@ final class Trace {
     void input(long now, Input input) {
         add(now);
         add((long) input.to << 32 | input.from);
-        add(input.sequence << 8 | input.kind());
-        add(input.digest());
+        add(input.sequence << 8 | input.kind);
+        add(input.digest);
         remember(now, input.to, input);
     }
 
