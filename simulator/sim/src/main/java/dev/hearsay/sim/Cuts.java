@@ -8,37 +8,45 @@ import java.util.List;
  * between them is healed. {@link Simulation#heal} heals all.
  */
 public final class Cuts {
-    private final Simulation sim;
+    private final Engine engine;
     private final Faults faults;
 
-    Cuts(Simulation sim, Faults faults) {
-        this.sim = sim;
+    Cuts(Engine engine, Faults faults) {
+        this.engine = engine;
         this.faults = faults;
     }
 
     /** As {@link Simulation#partition}. */
     public Cut partition(Collection<SimNode> some, Collection<SimNode> others) {
-        return faults.partition(some, others);
+        faults.note(-1, text(some, others));
+        faults.note(-1, text(others, some));
+        excuse(some, others);
+        return add(new Cut(faults, "partition of " + some + " and " + others, some, others, true, Cut.Stops.ALL, -1));
     }
 
     /** As {@link Simulation#cut}. */
     public Cut oneWay(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        return faults.cut(senders, receivers);
+        return stop(Cut.Stops.ALL, text(senders, receivers), senders, receivers);
     }
 
     /** As {@link Simulation#loseRoutes}. */
     public Cut routes(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        return faults.loseRoutes(senders, receivers);
+        return stop(Cut.Stops.ALL_KNOWINGLY, "no route " + senders + " -> " + receivers, senders, receivers);
     }
 
     /** As {@link Simulation#cutLink}. */
     public Cut link(int one, int other) {
-        return faults.cutLink(sim.node(one), sim.node(other));
+        SimNode first = engine.nodes().get(one);
+        SimNode second = engine.nodes().get(other);
+        String text = "cut the link between " + first + " and " + second;
+        faults.note(-1, text);
+        // Nobody is excused, because all others reach both ends.
+        return add(new Cut(faults, text, List.of(first), List.of(second), true, Cut.Stops.ALL, -1));
     }
 
     /** Drops packets from the senders to the receivers but lets streams pass, like a firewall that blocks UDP. */
     public Cut packets(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        return faults.cut(Cut.Stops.PACKETS, senders, receivers);
+        return stopPart(Cut.Stops.PACKETS, senders, receivers);
     }
 
     /**
@@ -46,7 +54,7 @@ public final class Cuts {
      * This models members that advertise an unreachable address.
      */
     public Cut unasked(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        return faults.cut(Cut.Stops.WHAT_COMES_UNASKED, senders, receivers);
+        return stopPart(Cut.Stops.WHAT_COMES_UNASKED, senders, receivers);
     }
 
     /**
@@ -55,11 +63,39 @@ public final class Cuts {
      * @param most bytes of UDP payload in the longest packet that arrives
      */
     public Cut longPackets(Collection<SimNode> some, Collection<SimNode> others, int most) {
-        return faults.narrow(some, others, most);
+        String text = "packets above " + most + " bytes are lost between " + some + " and " + others;
+        faults.note(-1, text);
+        // Nobody is excused, because the important messages are short or go over streams.
+        return add(new Cut(faults, text, some, others, true, Cut.Stops.LONG_PACKETS, most));
     }
 
     /** Returns the active cuts, oldest first. */
     public List<Cut> now() {
-        return faults.cuts();
+        return engine.links().cuts();
+    }
+
+    /** Blocks a part of what the senders send. */
+    private Cut stopPart(Cut.Stops what, Collection<SimNode> senders, Collection<SimNode> receivers) {
+        return stop(what, text(senders, receivers) + ": " + what, senders, receivers);
+    }
+
+    private Cut stop(Cut.Stops what, String text, Collection<SimNode> senders, Collection<SimNode> receivers) {
+        faults.note(-1, text);
+        excuse(senders, receivers);
+        return add(new Cut(faults, text, senders, receivers, false, what, -1));
+    }
+
+    private static String text(Collection<SimNode> senders, Collection<SimNode> receivers) {
+        return "cut " + senders + " -> " + receivers;
+    }
+
+    private void excuse(Collection<SimNode> some, Collection<SimNode> others) {
+        some.forEach(faults::excuse);
+        others.forEach(faults::excuse);
+    }
+
+    private Cut add(Cut cut) {
+        engine.links().add(cut);
+        return cut;
     }
 }

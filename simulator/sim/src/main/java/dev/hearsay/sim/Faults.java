@@ -1,8 +1,6 @@
 package dev.hearsay.sim;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 
 /** Applies the scenario's faults, and tells the {@link Invariants} which nodes to excuse for how long. */
@@ -21,67 +19,6 @@ final class Faults {
 
     // ---- the network
 
-    Cut partition(Collection<SimNode> some, Collection<SimNode> others) {
-        note(-1, "cut " + some + " -> " + others);
-        note(-1, "cut " + others + " -> " + some);
-        return cut("partition of " + some + " and " + others, some, others, true, Cut.Stops.ALL, -1);
-    }
-
-    Cut cut(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        String text = "cut " + senders + " -> " + receivers;
-        note(-1, text);
-        return cut(text, senders, receivers, false, Cut.Stops.ALL, -1);
-    }
-
-    Cut loseRoutes(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        String text = "no route " + senders + " -> " + receivers;
-        note(-1, text);
-        return cut(text, senders, receivers, false, Cut.Stops.ALL_KNOWINGLY, -1);
-    }
-
-    /** Blocks a part of what the senders send. */
-    Cut cut(Cut.Stops what, Collection<SimNode> senders, Collection<SimNode> receivers) {
-        String text = "cut " + senders + " -> " + receivers + ": " + what;
-        note(-1, text);
-        return cut(text, senders, receivers, false, what, -1);
-    }
-
-    /** Excuses nobody, because the important messages are short or go over streams. */
-    Cut narrow(Collection<SimNode> some, Collection<SimNode> others, int most) {
-        String text = "packets above " + most + " bytes are lost between " + some + " and " + others;
-        note(-1, text);
-        Cut cut = new Cut(this, text, some, others, true, Cut.Stops.LONG_PACKETS, most);
-        engine.links().add(cut);
-        return cut;
-    }
-
-    private Cut cut(
-            String text,
-            Collection<SimNode> some,
-            Collection<SimNode> others,
-            boolean bothWays,
-            Cut.Stops what,
-            int most) {
-        Cut cut = new Cut(this, text, some, others, bothWays, what, most);
-        engine.links().add(cut);
-        some.forEach(this::excuse);
-        others.forEach(this::excuse);
-        return cut;
-    }
-
-    /** Excuses nobody, because all others reach both ends. */
-    Cut cutLink(SimNode one, SimNode other) {
-        String text = "cut the link between " + one + " and " + other;
-        note(-1, text);
-        Cut cut = new Cut(this, text, List.of(one), List.of(other), true, Cut.Stops.ALL, -1);
-        engine.links().add(cut);
-        return cut;
-    }
-
-    List<Cut> cuts() {
-        return engine.links().cuts();
-    }
-
     void heal(Cut cut) {
         if (engine.links().remove(cut)) {
             note(-1, "heal " + cut);
@@ -91,12 +28,9 @@ final class Faults {
 
     void heal() {
         note(-1, "heal");
-        List<SimNode> victims = new ArrayList<>();
-        for (SimNode node : engine.nodes()) {
-            if (engine.links().touches(node.index())) {
-                victims.add(node);
-            }
-        }
+        List<SimNode> victims = engine.nodes().stream()
+                .filter(node -> engine.links().touches(node.index()))
+                .toList();
         engine.links().healAll();
         victims.forEach(this::endExcuse);
     }

@@ -221,25 +221,25 @@ public final class Simulation {
 
     /** Blocks all traffic between the two sides. */
     public Simulation partition(Collection<SimNode> some, Collection<SimNode> others) {
-        faults.partition(some, others);
+        cuts().partition(some, others);
         return this;
     }
 
     /** Blocks traffic from the senders to the receivers. The other direction still works. */
     public Simulation cut(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        faults.cut(senders, receivers);
+        cuts().oneWay(senders, receivers);
         return this;
     }
 
     /** Removes the senders' routes to the receivers, so that each send fails with an error. */
     public Simulation loseRoutes(Collection<SimNode> senders, Collection<SimNode> receivers) {
-        faults.loseRoutes(senders, receivers);
+        cuts().routes(senders, receivers);
         return this;
     }
 
     /** Cuts the link between two nodes. The others still reach both, so neither may be declared failed. */
     public Simulation cutLink(int one, int other) {
-        faults.cutLink(node(one), node(other));
+        cuts().link(one, other);
         return this;
     }
 
@@ -267,7 +267,7 @@ public final class Simulation {
 
     /** Returns a factory of cuts that can be healed separately. */
     public Cuts cuts() {
-        return new Cuts(this, faults);
+        return new Cuts(engine, faults);
     }
 
     /** Sets the packet loss, 0 to 1. Zones with their own network are not affected. */
