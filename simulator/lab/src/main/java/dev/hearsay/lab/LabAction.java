@@ -79,14 +79,12 @@ record LabAction(double at, Deed deed, List<Integer> nodes, double value) {
             if (!(each instanceof Map<?, ?> map)) {
                 throw new IllegalArgumentException("actions[" + actions.size() + "]: must be an object");
             }
-            Map<String, Object> said = new LinkedHashMap<>();
-            map.forEach((name, value) -> said.put(String.valueOf(name), value));
-            actions.add(of(said));
+            actions.add(of(map));
         }
         return actions;
     }
 
-    private static LabAction of(Map<String, Object> said) {
+    private static LabAction of(Map<?, ?> said) {
         List<Integer> nodes = new ArrayList<>();
         if (said.get("nodes") instanceof List<?> list) {
             for (Object each : list) {

@@ -87,14 +87,9 @@ record LabField(
         return new LabField(name, label, whole, least, most, mostSwim, usual, usualSwim, unit, protocols, text);
     }
 
-    /** Returns a list with the field of this name, or an empty list. */
-    static List<LabField> named(String name) {
-        for (LabField each : FIELDS) {
-            if (each.name.equals(name)) {
-                return List.of(each);
-            }
-        }
-        return List.of();
+    /** Returns whether no field has that name. */
+    static boolean unknown(String name) {
+        return FIELDS.stream().noneMatch(each -> each.name.equals(name));
     }
 
     double most(Protocol protocol) {

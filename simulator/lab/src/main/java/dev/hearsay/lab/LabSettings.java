@@ -53,7 +53,7 @@ record LabSettings(Protocol protocol, Map<String, Double> values) {
             values.put(field.name(), value == null ? field.usual(protocol) : number(field, value, protocol, problems));
         }
         for (String name : said.keySet()) {
-            if (!name.equals(PROTOCOL) && LabField.named(name).isEmpty()) {
+            if (!name.equals(PROTOCOL) && LabField.unknown(name)) {
                 problems.add("'" + LabJson.shortened(name) + "': there is no such setting");
             }
         }

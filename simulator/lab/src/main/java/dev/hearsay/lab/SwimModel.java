@@ -15,7 +15,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** SWIM's failure detection, run by complete production nodes. They know each other from the start. */
 final class SwimModel implements Model, Simulation.Listener {
@@ -282,10 +281,7 @@ final class SwimModel implements Model, Simulation.Listener {
         return view;
     }
 
-    private static int belief(@Nullable Member member) {
-        if (member == null) {
-            return UNKNOWN;
-        }
+    private static int belief(Member member) {
         return switch (member.state()) {
             case ALIVE -> ALIVE;
             case SUSPECT -> SUSPECT;

@@ -117,11 +117,9 @@ final class Engine {
 
     /** Lets everything happen up to and including that moment. */
     void runUntil(long until) {
-        for (Occurrence next = wheel.poll(until); next != null; next = wheel.poll(until)) {
-            now = next.time;
-            next.arrive();
+        while (step(until)) {
+            // Each step does the work.
         }
-        now = Math.max(now, until);
     }
 
     /**

@@ -200,10 +200,6 @@ final class Links {
     }
 
     /** Returns whether a packet with that fate gets lost, on the way or in one of the two machines. */
-    boolean lost(int from, int to, long fate) {
-        return lost(path(from, to), from, to, fate);
-    }
-
     boolean lost(Path path, int from, int to, long fate) {
         if (path.lost(fate)) {
             return true;
@@ -213,8 +209,8 @@ final class Links {
         }
         Degraded sender = degraded.get(from);
         Degraded receiver = degraded.get(to);
-        return (sender != null && Prng.mix(fate + LOSS_OUT) >>> 32 < sender.outBelow)
-                || (receiver != null && Prng.mix(fate + LOSS_IN) >>> 32 < receiver.inBelow);
+        return (sender != null && Path.happens(fate + LOSS_OUT, sender.outBelow))
+                || (receiver != null && Path.happens(fate + LOSS_IN, receiver.inBelow));
     }
 
     /**

@@ -49,16 +49,21 @@ final class Path {
         return (long) (share * 0x1p32);
     }
 
+    /** Returns whether something happens whose chance is given as a {@link #threshold}. */
+    static boolean happens(long fate, long below) {
+        return below != 0 && Prng.mix(fate) >>> 32 < below;
+    }
+
     boolean lost(long fate) {
-        return lossBelow != 0 && Prng.mix(fate + LOSS) >>> 32 < lossBelow;
+        return happens(fate + LOSS, lossBelow);
     }
 
     boolean twice(long fate) {
-        return twiceBelow != 0 && Prng.mix(fate + TWICE) >>> 32 < twiceBelow;
+        return happens(fate + TWICE, twiceBelow);
     }
 
     boolean corrupted(long fate) {
-        return corruptedBelow != 0 && Prng.mix(fate + CORRUPTED) >>> 32 < corruptedBelow;
+        return happens(fate + CORRUPTED, corruptedBelow);
     }
 
     /** Returns the random bits that decide which bits of a packet are flipped. */
@@ -82,9 +87,7 @@ final class Path {
     }
 
     private long later(long fate) {
-        return laterBelow != 0 && Prng.mix(fate + LATER) >>> 32 < laterBelow
-                ? network.reorderBy().nanos(Prng.mix(fate + HOW_MUCH_LATER))
-                : 0;
+        return happens(fate + LATER, laterBelow) ? network.reorderBy().nanos(Prng.mix(fate + HOW_MUCH_LATER)) : 0;
     }
 
     /** Returns whether uplinks have a limited bandwidth. */

@@ -58,7 +58,7 @@ class NetworkTest {
     void the_stated_share_of_packets_is_lost_and_another_one_doubled() {
         Links links = new Links(3, Network.lan().withLoss(0.2).withDuplication(0.05), Zones.NONE);
         long lost = IntStream.range(0, SAMPLES)
-                .filter(i -> links.lost(0, 1, links.fate(1, 2, 0, i)))
+                .filter(i -> links.lost(links.path(0, 1), 0, 1, links.fate(1, 2, 0, i)))
                 .count();
         long twice = IntStream.range(0, SAMPLES)
                 .filter(i -> links.path(1, 2).twice(links.fate(1, 2, 0, i)))
@@ -72,8 +72,8 @@ class NetworkTest {
         Links none = new Links(3, Network.lan(), Zones.NONE);
         Links all = new Links(3, Network.lan().withLoss(1), Zones.NONE);
         for (int i = 0; i < 1_000; i++) {
-            assertFalse(none.lost(0, 1, none.fate(1, 2, 0, i)));
-            assertTrue(all.lost(0, 1, all.fate(1, 2, 0, i)));
+            assertFalse(none.lost(none.path(0, 1), 0, 1, none.fate(1, 2, 0, i)));
+            assertTrue(all.lost(all.path(0, 1), 0, 1, all.fate(1, 2, 0, i)));
             assertEquals(-1, all.streamLatency(0, 1, all.fate(1, 2, 0, i), 1));
         }
     }
