@@ -54,12 +54,12 @@ public final class Detect {
     /** Loses some members, one after the other. */
     public static Latencies run(int members, Variant variant, Kind kind, long seed) {
         Simulation sim = Anomaly.cluster(members, variant, seed);
-        First first = new First();
+        First first = new First(sim);
         sim.listen(first);
         Latencies result = new Latencies(new ArrayList<>(), new ArrayList<>());
         for (int i = 1; i <= VICTIMS; i++) {
             SimNode victim = sim.node(members - i);
-            first.expect(sim, victim);
+            first.expect(victim);
             if (kind == Kind.HUNG) {
                 sim.pause(victim.index());
             } else {
@@ -92,15 +92,18 @@ public final class Detect {
 
     /** Listens for the first who declares the victim failed. */
     private static final class First implements Simulation.Listener {
-        private @Nullable Simulation sim;
+        private final Simulation sim;
         private String victim = "";
         private Duration begun = Duration.ZERO;
         private @Nullable Duration latency;
 
-        void expect(Simulation at, SimNode next) {
-            sim = at;
+        First(Simulation sim) {
+            this.sim = sim;
+        }
+
+        void expect(SimNode next) {
             victim = next.name();
-            begun = at.now();
+            begun = sim.now();
             latency = null;
         }
 
@@ -114,12 +117,10 @@ public final class Detect {
 
         @Override
         public void onEvent(SimNode node, Event event) {
-            Simulation at = sim;
-            if (at != null
-                    && latency == null
+            if (latency == null
                     && event instanceof Event.MemberFailed failed
                     && failed.member().name().equals(victim)) {
-                latency = at.now().minus(begun);
+                latency = sim.now().minus(begun);
             }
         }
     }

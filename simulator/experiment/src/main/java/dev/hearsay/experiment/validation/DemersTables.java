@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 
 /** Tables 1 to 3 of Demers et al. 1987. */
-final class DemersTables implements Section {
+final class DemersTables extends Section {
     static final int MEMBERS = 1_000;
 
     /** Residue, traffic, average and last delay, for k = 1, 2, ... */
@@ -34,28 +34,12 @@ final class DemersTables implements Section {
     /** Of Table 3 at k = 3 one member in 250,000 is missed: more runs, to see some. */
     private static final int MORE_RUNS_FOR_RARE = 4;
 
-    @Override
-    public String name() {
-        return "demers";
-    }
-
-    @Override
-    public String title() {
-        return "Rumor mongering: Demers et al. 1987, Tables 1, 2 and 3";
-    }
-
-    @Override
-    public String about() {
-        return """
+    DemersTables() {
+        super("demers", "Rumor mongering: Demers et al. 1987, Tables 1, 2 and 3", """
                 Model. One rumor among 1,000 sites that all reach each other, in synchronous cycles, until nobody is interested in it
                 any more. *Residue* is the share of sites that never hear it, *traffic* the copies sent for each site, *t_avg* and *t_last*
                 the cycles until a site, and the last one, has heard it. Means over 5,000 runs a row (Table 3, k = 3: 20,000).
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Residue, traffic and *t_last* come out, but only if the cycle is taken literally: everybody acts on the state at its
                   beginning, so that of two who inform the same site in one cycle both found it useful; a useful contact sets the counter
                   back to 0; and with pull, all who ask a site in one cycle are one contact, useful if it was to one of them.
@@ -65,7 +49,7 @@ final class DemersTables implements Section {
                 * Table 2, k = 5: the paper has one digit, and ours is below what rounds to it; the traffic is the same. Table 3, k = 3: one
                   site in 250,000; ours are some 60 in 20 million.
                 * k = 1 of Table 2 is a rumor that each site passes on once: most die after a few sites, and the mean over runs says little.
-                """;
+                """);
     }
 
     @Override

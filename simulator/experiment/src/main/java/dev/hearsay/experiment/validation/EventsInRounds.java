@@ -13,40 +13,23 @@ import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** User events of the production code, beside Pittel's rounds. */
-final class EventsInRounds implements Section {
+final class EventsInRounds extends Section {
     private static final int[] SIZES = {100, 1_000};
     private static final double[] LOSSES = {0, 0.10, 0.25};
 
     /** The wait until gossip is over. The last members may need a push/pull, which is minutes away. */
     private static final Duration REST = Duration.ofSeconds(4);
 
-    @Override
-    public String name() {
-        return "events";
-    }
-
-    @Override
-    public String title() {
-        return "The same for the production code: user events";
-    }
-
-    @Override
-    public String about() {
-        return """
+    EventsInRounds() {
+        super("events", "The same for the production code: user events", """
                 Production, whole agents but for the sockets: a user event fired by one member, LAN preset, links of 1 ms. *Rounds* is the
                 median time until the last member has heard it, in gossip intervals of 200 ms, with the interval's rounds only
                 (`forwardDelay` 0, as in memberlist), beside Pittel's formula for a fan-out of 3. *At once* is the same time as it is by default,
                 when what is new is also forwarded at once. *Copies* are those that reach a member within 4 s, and *missed* the share of
                 members that gossip does not reach: they hear of it in a push/pull.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Members do not march in step. Each has a phase of its own within the interval, and an event that comes is passed on after half
                   an interval on average, not a whole one: between half and two thirds of Pittel's rounds.
                 * A member sends an event 4 ⌈log10(n + 1)⌉ times and then no more. So copies stay bounded, e^-copies is what gossip misses
@@ -54,7 +37,7 @@ final class EventsInRounds implements Section {
                 * At once: the origin mails the event straight to all of up to 128 members, and gossip repairs losses after 10 ms. In a larger
                   pool it mails 32, and whoever hears of it forwards it after 1 ms, so that a hop takes 2 ms instead of a part of 200.
                   The number of copies stays about the same: those sent at once are taken from the limit.
-                """;
+                """);
     }
 
     /** One cluster: until all have heard, of each event, and copies and misses for each member. */
@@ -84,7 +67,7 @@ final class EventsInRounds implements Section {
         Heard atOnce = measure(trials, members, loss, Config.lan());
         double interval = rounds.gossipIntervalNanos() / 1e6;
         return new Row(
-                List.of(String.format(Locale.ROOT, "%,d", members), Math.round(100 * loss) + " %"),
+                List.of(Table.number(members), Table.percent(loss)),
                 List.of(
                         new Figure(
                                 paced.all.millis(0.5) / interval,
@@ -142,9 +125,6 @@ final class EventsInRounds implements Section {
 
     /** Counts every copy of a user event that arrived, the members' own included. */
     private static long copies(Simulation sim) {
-        return sim.nodes().stream()
-                .mapToLong(node -> node.core().counters().get(Counter.USER_EVENTS)
-                        + node.core().counters().get(Counter.USER_EVENTS_REPEATED))
-                .sum();
+        return PaperSwim.sum(sim, Counter.USER_EVENTS) + PaperSwim.sum(sim, Counter.USER_EVENTS_REPEATED);
     }
 }

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lifeguard's table of false positives, and what they cost in latency. */
-final class LifeguardTable implements Section {
+final class LifeguardTable extends Section {
     private static final int MEMBERS = 128;
     private static final int LENGTH_SECONDS = 120;
     private static final int[] BLOCKED = {4, 16, 32};
@@ -30,30 +30,14 @@ final class LifeguardTable implements Section {
     private record Published(
             Variant variant, double falsePositives, double atHealthy, double packets, double bytes, double latency) {}
 
-    @Override
-    public String name() {
-        return "lifeguard";
-    }
-
-    @Override
-    public String title() {
-        return "Lifeguard 2018: false positives, in percent of SWIM's";
-    }
-
-    @Override
-    public String about() {
-        return """
+    LifeguardTable() {
+        super("lifeguard", "Lifeguard 2018: false positives, in percent of SWIM's", """
                 Production, in the configurations of the paper: 128 members, of which C at once can neither send nor receive for D, then are
                 well for I, again and again for two minutes. C is 4, 16 or 32, D 0.5, 2, 8 or 33 s, I 64 ms, 1 s or 4 s in turns: 12 anomalies, a part of
                 the paper's, which has hundreds of hours. *FP* are failures told of members that were never blocked; *FP-* those of them told
                 by members that never were, either. *Latency* is the median time until all list a silent member as failed.
                 `bench/run lifeguard` runs more of it, and draws it. The last row is Hearsay's own configuration.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * FP: the order of the configurations comes out, and so does that LHA-Suspicion does nearly all the work and the buddy system
                   alone none. The percentages depend on which anomalies are summed; the paper sums more, of which we do not know all. In
                   ours long blocks weigh more, and those are what LHA-Probe, and with it Lifeguard, is good at.
@@ -64,7 +48,7 @@ final class LifeguardTable implements Section {
                 * Latency: as in the paper. The percentages for alpha 4 and 2 were read off a bar chart.
                 * Hearsay measures that its own packets do not leave, and accuses nobody meanwhile. It sends more packets, and less than half of
                   the bytes.
-                """;
+                """);
     }
 
     @Override

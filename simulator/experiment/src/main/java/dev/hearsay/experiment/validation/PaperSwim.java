@@ -2,6 +2,7 @@ package dev.hearsay.experiment.validation;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Message;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.Simulation;
@@ -39,6 +40,13 @@ final class PaperSwim {
                 .warm()
                 .unchecked()
                 .start();
+    }
+
+    /** Returns the sum of a counter over all members. */
+    static long sum(Simulation sim, Counter counter) {
+        return sim.nodes().stream()
+                .mapToLong(node -> node.core().counters().get(counter))
+                .sum();
     }
 
     /** Returns whether the packet is a ping, alone or with news. */

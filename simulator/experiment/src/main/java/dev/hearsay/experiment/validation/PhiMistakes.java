@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** How often the production code's phi accrual detector is wrong at a threshold. */
-final class PhiMistakes implements Section {
+final class PhiMistakes extends Section {
     private static final double MEAN_NANOS = 1e9;
     private static final double DEVIATION_NANOS = 1e8;
     private static final int MAX_PHI = 5;
@@ -18,33 +18,17 @@ final class PhiMistakes implements Section {
     /** Runs of each window: each has a detector of its own. */
     private static final int RUNS = 20;
 
-    @Override
-    public String name() {
-        return "phi";
-    }
-
-    @Override
-    public String title() {
-        return "Phi accrual: Hayashibara et al. 2004, mistakes at a threshold";
-    }
-
-    @Override
-    public String about() {
-        return """
+    PhiMistakes() {
+        super("phi", "Phi accrual: Hayashibara et al. 2004, mistakes at a threshold", """
                 Production: `PhiAccrual`, as it judges heartbeats. The times between 20 million heartbeats of a member that lives are normal, 1 s on
                 average with a deviation of 100 ms. A mistake is a heartbeat that comes after phi has reached the threshold. The paper's
                 meaning of phi: wrong once in 10^phi heartbeats. No acceptable pause, no least deviation; both make mistakes rarer.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * The paper's formula takes mean and deviation for known. The detector has them from its window, and a deviation that was
                   estimated a little too low costs more than one too high saves: the same as Student's distribution beside the normal one. The
                   last times of 100 are too few for phi 5 to mean one in 100,000; of 1,000 they are enough.
                 * Real heartbeats are not normal. The default threshold of 8 is no promise of one mistake in 10^8, but a distance.
-                """;
+                """);
     }
 
     @Override

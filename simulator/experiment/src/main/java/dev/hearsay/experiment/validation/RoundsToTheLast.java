@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Rounds until the last of many members has the news, in each of the four ways, and copies sent. */
-final class RoundsToTheLast implements Section {
+final class RoundsToTheLast extends Section {
     private static final int MAX_FANOUT = 4;
     private static final double[] LOSSES = {0, 0.10, 0.25};
 
@@ -35,19 +35,11 @@ final class RoundsToTheLast implements Section {
             new double[][] {{9.2, 11.6, 13.9, 16.3}, {6.2, 8.0, 9.6, 11.0}, {5.1, 6.7, 8.0, 9.0}, {4.9, 6.0, 7.0, 8.0}
             });
 
-    @Override
-    public String name() {
-        return "rounds";
-    }
-
-    @Override
-    public String title() {
-        return "Rounds to the last member, and copies: Pittel 1987, Karp et al. 2000, Mercier et al. 2017";
-    }
-
-    @Override
-    public String about() {
-        return """
+    RoundsToTheLast() {
+        super(
+                "rounds",
+                "Rounds to the last member, and copies: Pittel 1987, Karp et al. 2000, Mercier et al. 2017",
+                """
                 Model. News at one of n members that all reach each other; in each synchronous round everybody calls f others. Means over
                 400, 100, 12 and 4 runs at 10^3, 10^4, 10^5 and 10^6 members. *Copies* are those of the news sent for each member, lost
                 ones included; *requests* those of members that have not got it. A loss of 10 % means that each message, call, answer or
@@ -60,12 +52,8 @@ final class RoundsToTheLast implements Section {
                 | pull | log<sub>f+1</sub> n + log<sub>f+1</sub> ln n | folklore; the second term as the uninformed share is raised to the power f + 1 in a round |
                 | push-pull | log<sub>2f+1</sub> n + log<sub>f+1</sub> ln n | Karp, Schindelhauer, Shenker, Vöcking 2000: log<sub>3</sub> n + O(log log n) for f = 1 |
                 | copies | at least 1 / (1 - p) for each member; push-then-pull 1 + o(1) without loss | Mercier, Hayez, Matos 2017 |
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """,
+                """
                 * Push is 0.8 to 1.7 rounds above the formula at every size, fan-out and loss: that is the formula's constant. So is pull, up to
                   1.7 rounds. Push-pull is within about half a round of its formula; that the O(log log n) of Karp et al. has about the constant of
                   pull's end is what we measure, not what they have proved.
@@ -75,7 +63,7 @@ final class RoundsToTheLast implements Section {
                 * Push-then-pull fetches one copy for each member, however many offer it, and pays with a request and an offer more: four
                   messages in a row, of which each may be lost. Under loss it is therefore slower than push, and its copies are
                   exactly the optimum, 1 / (1 - p). It was given the number of members; our production code estimates it.
-                """;
+                """);
     }
 
     @Override
@@ -109,7 +97,7 @@ final class RoundsToTheLast implements Section {
                 what, trials.size(fullRuns / 10, fullRuns), seed -> Broadcast.spread(way, n, fanout, loss, seed));
         double copies = way == Way.PUSH_THEN_PULL ? 1 / (1 - loss) : Double.NaN;
         return new Row(
-                List.of("" + fanout, Math.round(100 * loss) + " %", String.format(Locale.ROOT, "%,d", n)),
+                List.of("" + fanout, Table.percent(loss), Table.number(n)),
                 List.of(
                         new Figure(mean(all, Outcome::rounds), theory(way, n, fanout, loss)),
                         Figure.of(again(way, fanout, loss, size)),

@@ -10,46 +10,29 @@ import dev.hearsay.sim.rumor.RumorSpread;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** One rumor among up to a million nodes, by the production components that spread user events, beside Pittel's rounds. */
-final class RumorsAmongMany implements Section {
+final class RumorsAmongMany extends Section {
     private static final int[] SIZES = {1_000, 10_000, 100_000, 1_000_000};
     private static final int[] FANOUTS = {1, 2, 3, 4};
     private static final double[] LOSSES = {0, 0.10};
     private static final int[] RUNS = {40, 12, 4, 1};
 
-    @Override
-    public String name() {
-        return "rumors";
-    }
-
-    @Override
-    public String title() {
-        return "The same for the production code: a rumor among up to a million";
-    }
-
-    @Override
-    public String about() {
-        return """
+    RumorsAmongMany() {
+        super("rumors", "The same for the production code: a rumor among up to a million", """
                 Production, of each node the components that spread user events (package `sim.rumor`): push, links of 1 ms, one node
                 begins without mail. *Rounds* is the mean time until the last node has heard, in gossip intervals of 200 ms, with the
                 interval's rounds only, beside Pittel's formula. *At once* is that time when what is new is also forwarded at once.
                 *Copies* are those sent for each node with the interval's rounds, until the last has heard. *Missed* are nodes that
                 never hear, of all runs. Means over 40, 12, 4 runs and 1 run at 10^3, 10^4, 10^5 and 10^6 nodes.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Nodes do not march in step, and so are sooner than Pittel's rounds, the more the greater the fan-out: what comes is passed on
                   after half an interval on average.
                 * His formula takes for granted that all who know go on for ever. Here each node sends 4 ⌈log10(n + 1)⌉ times, 16 at 10^3 and 28 at
                   10^6, and is silent from then on. By Demers' law that leaves out n e^-16 and n e^-28 of them, far less than one; nobody was.
                 * At once, a node sends after 1 ms, and then after pauses that triple: most hear within some tens of milliseconds, and the
                   last few wait for such a later round.
-                """;
+                """);
     }
 
     @Override
@@ -82,16 +65,10 @@ final class RumorsAmongMany implements Section {
                 what, runs, seed -> spread(nodes, fanout, loss, seed).run());
         double interval = Config.lan().gossipIntervalNanos();
         return new Row(
-                List.of(
-                        Integer.toString(fanout),
-                        Math.round(100 * loss) + " %",
-                        String.format(Locale.ROOT, "%,d", nodes)),
+                List.of(Integer.toString(fanout), Table.percent(loss), Table.number(nodes)),
                 List.of(
                         new Figure(last(ticking) / interval, Theory.pushRounds(nodes, fanout, loss)),
-                        Figure.of(ticking.stream()
-                                .mapToDouble(RumorResult::sentPerNode)
-                                .average()
-                                .orElse(0)),
+                        Figure.of(Trials.mean(ticking, RumorResult::sentPerNode)),
                         Figure.of(
                                 ticking.stream().mapToInt(RumorResult::residue).sum()),
                         Figure.of(last(atOnce) / 1e6)));

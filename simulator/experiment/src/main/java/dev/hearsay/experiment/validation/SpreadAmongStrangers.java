@@ -7,40 +7,24 @@ import dev.hearsay.gossipsub.sim.Strategy;
 import java.util.List;
 
 /** Bytes and delay of flooding, announcing and the mesh, and what IDONTWANT saves. */
-final class SpreadAmongStrangers implements Section {
+final class SpreadAmongStrangers extends Section {
     private static final int BYTES = 20_000;
 
     /** The upper end of the 18 to 21 % that Vac reports. */
     private static final double PUBLISHED_SAVING = 21;
 
-    @Override
-    public String name() {
-        return "gossipsub-spread";
-    }
-
-    @Override
-    public String title() {
-        return "GossipSub: flooding, announcing, the mesh and IDONTWANT";
-    }
-
-    @Override
-    public String about() {
-        return """
+    SpreadAmongStrangers() {
+        super("gossipsub-spread", "GossipSub: flooding, announcing, the mesh and IDONTWANT", """
                 Production. Each peer dials 10 others, over links of 50 to 150 Mbit/s and 40 to 130 ms, as in Vac's study of IDONTWANT
                 (2024). Ten messages are published four seconds apart, and an author sends its message to all its neighbors. *Copies*
                 are all bytes sent, divided by the payload that was due.
 
                 The first table has 500 peers and messages of 20 KB. Its three strategies are settings of the same router. The second has
                 2,000 peers, a mesh of 8 and messages of 500 KB.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Vac ran nim-libp2p over simulated TCP. Our links have no slow start and no loss. Our router also declines the author's
                   copy, and asks one announcer at a time.
-                """;
+                """);
     }
 
     @Override

@@ -12,10 +12,9 @@ import dev.hearsay.sim.epidemic.Broadcast.Way;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Shared state of the production code in its four modes, beside the models. */
-final class StateInRounds implements Section {
+final class StateInRounds extends Section {
     private static final int[] SIZES = {100, 1_000};
     private static final double[] LOSSES = {0, 0.10};
     private static final Duration EXCHANGE = Duration.ofMillis(200);
@@ -32,31 +31,15 @@ final class StateInRounds implements Section {
 
     private static final int RUNS = 4;
 
-    @Override
-    public String name() {
-        return "state";
-    }
-
-    @Override
-    public String title() {
-        return "The same for the production code: shared state";
-    }
-
-    @Override
-    public String about() {
-        return """
+    StateInRounds() {
+        super("state", "The same for the production code: shared state", """
                 Production: a write of 200 bytes at one member of a cluster, until it is visible at all; links of 1 ms, everything else by default.
                 *Rounds* is the median time until the last member has it, in units of the mode's round: an exchange (200 ms here, 1 s by
                 default) for PULL and PUSH_PULL, which talk to one other member each (f = 1); a hop, link and pause together 2 ms, for PUSH and
                 PUSH_THEN_PULL, which tell four (f = 4). *PUSH, a round each hop* is PUSH with a round every 2 ms and 10 of them instead of one
                 every 10 ms and 3: as the model has it. *Copies* are those of the value received by each member. Beside it the
                 model's figures, in synchronous rounds, with the same n, f and loss. Four clusters a row.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Nobody marches in step. In PULL and PUSH_PULL the exchanges are spread over the interval, and news passes through several
                   members within one: fewer rounds than the model's. An exchange moves entries in both directions in PULL as well, if both
                   sides turn out to lack something; and what a lost packet spoils, the next exchange finds.
@@ -65,7 +48,7 @@ final class StateInRounds implements Section {
                   of 4. The model pushes until all have the news, which nobody in production can know; its copies are not comparable.
                 * PUSH_THEN_PULL is no pull in the model's sense. Who has the news announces its hash in a few bytes, unasked, and who has
                   not got it fetches it: nobody needs to ask while nothing is new. The copies are the model's all the same.
-                """;
+                """);
     }
 
     @Override
@@ -120,7 +103,7 @@ final class StateInRounds implements Section {
         double modelCopies = (1 - loss) * mean(model, Broadcast.Outcome::copies);
         boolean limited = config.mode() == Mode.PUSH;
         return new Row(
-                List.of(name, String.format(Locale.ROOT, "%,d", members), Math.round(100 * loss) + " %"),
+                List.of(name, Table.number(members), Table.percent(loss)),
                 List.of(
                         new Figure(millis / round, modelRounds),
                         new Figure(copies, limited ? Double.NaN : modelCopies),

@@ -10,27 +10,17 @@ import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /** When a crashed member is first pinged, and how long one member at most does not ping another. */
-final class SwimDetection implements Section {
+final class SwimDetection extends Section {
     private static final int[] SIZES = {16, 64, 128};
     private static final int[] ROUND_SIZES = {8, 16, 32};
     private static final int HELPERS = 3;
 
-    @Override
-    public String name() {
-        return "swim-detection";
-    }
-
-    @Override
-    public String title() {
-        return "SWIM 2002: first detection, and time-bounded completeness";
-    }
-
-    @Override
-    public String about() {
-        return """
+    SwimDetection() {
+        super("swim-detection", "SWIM 2002: first detection, and time-bounded completeness", """
                 Production, with the paper's protocol: no guard streams, no stream probes, no second opinions, no local health; a protocol
                 period of 1 s, links of 1 ms.
 
@@ -40,17 +30,12 @@ final class SwimDetection implements Section {
 
                 *Longest wait*: how many periods can pass from one ping of a member by another to the next? As members are taken in
                 shuffled rounds, at most 2n - 1 (section 4.3). The longest seen between any two members while each made 200 rounds.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * Among few members the mean is a little less than 1.58, as among n - 1 others who each choose one of n - 1 somebody chooses the
                   victim with 1 - (1 - 1/(n-1))^(n-1), which is more than 1 - 1/e. The published column has that for each n.
                 * Our longest wait is 2n - 3: a member does not take a turn for itself, so that a round has n - 1 turns, and from the first
                   turn of one to the last of the next are 2 (n - 1) - 1.
-                """;
+                """);
     }
 
     @Override
@@ -58,20 +43,14 @@ final class SwimDetection implements Section {
         List<Row> first = new ArrayList<>();
         int runs = trials.size(400, 2_000);
         for (int n : SIZES) {
-            double mean = trials.each("first ping " + n, runs, seed -> firstPing(n, seed)).stream()
-                    .mapToInt(each -> each)
-                    .average()
-                    .orElse(Double.NaN);
+            double mean = Trials.mean(trials.each("first ping " + n, runs, seed -> firstPing(n, seed)), each -> each);
             first.add(new Row(List.of("" + n), List.of(new Figure(mean, Theory.firstDetectionPeriods(n)))));
             runs /= 2;
         }
         List<Row> longest = new ArrayList<>();
         int rounds = trials.size(30, 200);
         for (int n : ROUND_SIZES) {
-            int most = trials.each("longest wait " + n, 4, seed -> longestWait(n, rounds, seed)).stream()
-                    .mapToInt(each -> each)
-                    .max()
-                    .orElse(0);
+            int most = Collections.max(trials.each("longest wait " + n, 4, seed -> longestWait(n, rounds, seed)));
             longest.add(new Row(List.of("" + n), List.of(new Figure(most, Theory.completenessPeriods(n)))));
         }
         return List.of(

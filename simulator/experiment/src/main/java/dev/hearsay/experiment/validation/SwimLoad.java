@@ -10,35 +10,19 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** Messages of a member in a protocol period while nothing happens. */
-final class SwimLoad implements Section {
+final class SwimLoad extends Section {
     private static final int[] SIZES = {16, 64, 256, 1_024};
     private static final int HELPERS = 3;
 
-    @Override
-    public String name() {
-        return "swim-load";
-    }
-
-    @Override
-    public String title() {
-        return "SWIM 2002: constant load for each member";
-    }
-
-    @Override
-    public String about() {
-        return """
+    SwimLoad() {
+        super("swim-load", "SWIM 2002: constant load for each member", """
                 Production, with the paper's protocol as above. Nothing is lost and nobody crashes; 100 periods of 1 s. The paper measured
                 2.0 messages sent, and as many received, for each member and period, up to 55 members (section 5).
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * One ping and one ack in each period: the load is exactly the paper's, at every size. Who is pinged by whom in a
                   period is chance, so that some answer more pings than others; over 100 periods the shuffled rounds leave little of it,
                   the less the fewer members there are.
-                """;
+                """);
     }
 
     @Override

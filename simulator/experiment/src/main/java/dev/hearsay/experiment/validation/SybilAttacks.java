@@ -9,20 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** GossipSub under the three attacks of its paper, with each set of defenses. */
-final class SybilAttacks implements Section {
-    @Override
-    public String name() {
-        return "gossipsub-attacks";
-    }
-
-    @Override
-    public String title() {
-        return "GossipSub 2020: eclipse, cold boot and covert flash";
-    }
-
-    @Override
-    public String about() {
-        return """
+final class SybilAttacks extends Section {
+    SybilAttacks() {
+        super("gossipsub-attacks", "GossipSub 2020: eclipse, cold boot and covert flash", """
                 Production. 100 honest peers dial 10 others each, and publish 5 messages of 2 KiB a second. 400 Sybils graft every
                 neighbor and forward nothing, for a minute. In the eclipse they join a running network with 50 links each. In the cold
                 boot they are there from the start, with 10. In the covert flash they first behave for two minutes.
@@ -30,16 +19,11 @@ final class SybilAttacks implements Section {
                 *GossipSub 1.0* is the paper's baseline: our router without scoring, flood publishing, adaptive gossip and outbound
                 quota. *Without scoring* has the other three. The published losses are second-hand, and were measured among 1,000
                 honest peers and 4,000 Sybils at 120 messages a second.
-                """;
-    }
-
-    @Override
-    public String deviations() {
-        return """
+                """, """
                 * The baseline's losses depend on how many neighbors are honest once gossip is all that is left. Only their presence
                   compares with the paper, not their size. Our baseline also waits a minute before it grafts a pruned peer again.
                 * At this size, the other defenses prevent losses without scoring. Scoring is what takes the meshes back.
-                """;
+                """);
     }
 
     @Override

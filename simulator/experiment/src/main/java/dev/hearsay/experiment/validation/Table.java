@@ -102,6 +102,11 @@ public record Table(String caption, String reference, List<String> cases, List<S
         text.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }
 
+    /** Formats a share in whole percent. */
+    static String percent(double share) {
+        return Math.round(100 * share) + " %";
+    }
+
     /** Formats a number with three digits, or all digits before the point. */
     static String number(double value) {
         double size = Math.abs(value);

@@ -18,25 +18,9 @@ class ValidationTest {
     static final String REWRITE = "hearsay sim validate --summary --out docs/validation.md";
 
     /** A section that knows nothing but its seeds. */
-    private static final class Seeds implements Section {
-        @Override
-        public String name() {
-            return "seeds";
-        }
-
-        @Override
-        public String title() {
-            return "Seeds: all of them";
-        }
-
-        @Override
-        public String about() {
-            return "About.\n";
-        }
-
-        @Override
-        public String deviations() {
-            return "None.\n";
+    private static final class Seeds extends Section {
+        Seeds() {
+            super("seeds", "Seeds: all of them", "About.\n", "None.\n");
         }
 
         @Override
