@@ -55,7 +55,7 @@ final class ConvergenceBound {
         NetworkPlan network = scenario.network();
         boolean calm = calm(network.base(), config)
                 && network.between().stream()
-                        .allMatch(each -> calm(each.change().change().apply(network.base()), config));
+                        .allMatch(each -> calm(each.change().apply(network.base()), config));
         return calm
                 && config.reconnectIntervalNanos() > 0
                 && config.pushPullIntervalNanos() > 0

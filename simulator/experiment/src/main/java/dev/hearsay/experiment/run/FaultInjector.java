@@ -7,7 +7,6 @@ import dev.hearsay.experiment.scenario.Fault;
 import dev.hearsay.experiment.scenario.Fault.Action;
 import dev.hearsay.experiment.scenario.MemberSelector;
 import dev.hearsay.experiment.scenario.NetworkPlan;
-import dev.hearsay.experiment.scenario.NetworkPlan.Change;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import dev.hearsay.sim.Cut;
 import dev.hearsay.sim.Network;
@@ -25,6 +24,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 /** Applies a scenario's faults, and undoes them. */
 final class FaultInjector {
@@ -35,7 +35,7 @@ final class FaultInjector {
     private final long seed;
     private final Operations operations;
     private final Map<Integer, Duration> clockErrors = new TreeMap<>();
-    private final List<Change> networkChanges = new ArrayList<>();
+    private final List<UnaryOperator<Network>> networkChanges = new ArrayList<>();
 
     FaultInjector(ScenarioCluster cluster, long seed) {
         this.cluster = cluster;
@@ -350,7 +350,7 @@ final class FaultInjector {
      * Adds a change to the network. The active changes apply to the scenario's network in the order in which they
      * began.
      */
-    private Runnable changeNetwork(Change change) {
+    private Runnable changeNetwork(UnaryOperator<Network> change) {
         networkChanges.add(change);
         applyNetwork();
         BitSet all = new BitSet();
@@ -367,15 +367,15 @@ final class FaultInjector {
         NetworkPlan plan = cluster.scenario.network();
         cluster.sim.network(changed(plan.base()));
         for (NetworkPlan.Between between : plan.between()) {
-            Network there = between.change().change().apply(plan.base());
+            Network there = between.change().apply(plan.base());
             cluster.sim.network(between.one(), between.other(), changed(there));
         }
     }
 
     private Network changed(Network usual) {
         Network network = usual;
-        for (Change change : networkChanges) {
-            network = change.change().apply(network);
+        for (UnaryOperator<Network> change : networkChanges) {
+            network = change.apply(network);
         }
         return network;
     }

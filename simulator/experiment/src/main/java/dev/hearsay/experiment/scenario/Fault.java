@@ -1,7 +1,8 @@
 package dev.hearsay.experiment.scenario;
 
-import dev.hearsay.experiment.scenario.NetworkPlan.Change;
+import dev.hearsay.sim.Network;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 
 /**
  * Something that happens to the cluster.
@@ -141,7 +142,7 @@ public record Fault(int line, When when, Action action, String text) {
     public record Drift(MemberSelector who, double ppm) implements Action {}
 
     /** The network changes. */
-    public record ChangeNetwork(Change change) implements Action {}
+    public record ChangeNetwork(UnaryOperator<Network> change) implements Action {}
 
     /** Processes stop and start again, in groups, in the order of their names: a deploy, perhaps onto new machines. */
     public record RollingRestart(

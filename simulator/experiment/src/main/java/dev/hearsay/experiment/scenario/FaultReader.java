@@ -2,6 +2,7 @@ package dev.hearsay.experiment.scenario;
 
 import dev.hearsay.experiment.scenario.Fault.Action;
 import dev.hearsay.experiment.scenario.Fault.When;
+import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 
 /** Reads the list of faults: each item has a time, perhaps a duration, and one action. */
 final class FaultReader {
@@ -199,7 +201,7 @@ final class FaultReader {
     }
 
     private Action network(Section section) {
-        NetworkPlan.Change change = NetworkPlan.change(section);
+        UnaryOperator<Network> change = NetworkPlan.change(section);
         if (section.keys().isEmpty()) {
             section.problem("", "says nothing: must have loss, latency or another property of the network");
         }

@@ -38,14 +38,7 @@ public record NetworkPlan(Network base, List<Between> between) {
      * @param other number of another, or of the same
      * @param change applied to the network of the scenario
      */
-    public record Between(int one, int other, Change change) {}
-
-    /**
-     * What is different from another network.
-     *
-     * @param change to that network
-     */
-    public record Change(UnaryOperator<Network> change) {}
+    public record Between(int one, int other, UnaryOperator<Network> change) {}
 
     /** Returns the zones of these members with the networks between them; empty if there are none. */
     public Optional<Zones> zones(Members members) {
@@ -55,8 +48,7 @@ public record NetworkPlan(Network base, List<Between> between) {
         Zones zones = Zones.sizes(
                 members.zones().stream().mapToInt(Members.Zone::count).toArray());
         for (Between each : between) {
-            zones = zones.between(
-                    each.one(), each.other(), each.change().change().apply(base));
+            zones = zones.between(each.one(), each.other(), each.change().apply(base));
         }
         return Optional.of(zones);
     }
@@ -64,13 +56,13 @@ public record NetworkPlan(Network base, List<Between> between) {
     /** Reads it from its section of a scenario file. */
     static NetworkPlan read(Section section, Members members) {
         Network preset = section.value("preset", Network.lan(), PRESET);
-        Change base = change(section);
+        UnaryOperator<Network> base = change(section);
         List<Between> between = new ArrayList<>();
         for (Section each : section.sections("between")) {
             between(each, members, between);
         }
         section.end();
-        return new NetworkPlan(base.change().apply(preset), List.copyOf(between));
+        return new NetworkPlan(base.apply(preset), List.copyOf(between));
     }
 
     private static void between(Section section, Members members, List<Between> between) {
@@ -84,7 +76,7 @@ public record NetworkPlan(Network base, List<Between> between) {
                 numbers.add(number);
             }
         }
-        Change change = change(section);
+        UnaryOperator<Network> change = change(section);
         if (names.isEmpty() || names.size() > 2) {
             section.problem("zones", "must be one zone or two, such as [a, b]");
         } else if (numbers.size() == names.size()) {
@@ -94,7 +86,7 @@ public record NetworkPlan(Network base, List<Between> between) {
     }
 
     /** Reads a section as a change of a network. Missing keys stay as they are. */
-    static Change change(Section section) {
+    static UnaryOperator<Network> change(Section section) {
         UnaryOperator<Network> all = UnaryOperator.identity();
         all = part(all, section, "latency", LATENCY, Network::withLatency);
         all = part(all, section, "loss", Quantity.SHARE_OF, Network::withLoss);
@@ -109,7 +101,7 @@ public record NetworkPlan(Network base, List<Between> between) {
         if (section.has("reorder-by") && !section.has("reordering")) {
             section.problem("reorder-by", "has no meaning without 'reordering', the share of packets that it concerns");
         }
-        return new Change(all);
+        return all;
     }
 
     private static <T> UnaryOperator<Network> part(
