@@ -51,8 +51,7 @@ final class FaultInjector {
             // Each fault has its own random numbers, so that changing one leaves the others as they are.
             Prng random = new Prng(Prng.mix(seed ^ Prng.mix(i + 1L)));
             Injection injection = injection(fault.action(), random);
-            for (int time = 0; time < fault.when().times(); time++) {
-                Duration at = fault.when().at().plus(fault.when().every().multipliedBy(time));
+            for (Duration at : fault.when().beginnings()) {
                 cluster.processes.at(at.toNanos(), () -> inject(fault, injection));
             }
         }
@@ -98,11 +97,7 @@ final class FaultInjector {
             return until -> starting(cluster.stop(who, true));
         } else if (action instanceof Fault.Pause pause) {
             BitSet who = choose(pause.who(), random);
-            return until -> touching(
-                    cluster.toEach(who, "pause", cluster.sim::pause),
-                    Kind.PAUSE,
-                    "stood still",
-                    members -> cluster.toEach(members, "resume", cluster.sim::resume));
+            return until -> standStill(who, "pause");
         } else if (action instanceof Fault.Block block) {
             BitSet who = choose(block.who(), random);
             return until -> touching(
@@ -249,6 +244,14 @@ final class FaultInjector {
         return () -> cluster.start(victims, false);
     }
 
+    private Runnable standStill(BitSet who, String text) {
+        return touching(
+                cluster.toEach(who, text, cluster.sim::pause),
+                Kind.PAUSE,
+                "stood still",
+                paused -> cluster.toEach(paused, "resume", cluster.sim::resume));
+    }
+
     /** Returns a fault that begins and ends on each of these machines. */
     private Injection onEach(BitSet who, Kind kind, String what, IntConsumer begin, IntConsumer end) {
         return until -> {
@@ -323,11 +326,7 @@ final class FaultInjector {
             pauseLater(pauses, member, random, until);
             return;
         }
-        Runnable resume = touching(
-                cluster.toEach(only(member), "pause for " + lasting / 1_000_000 + " ms", cluster.sim::pause),
-                Kind.PAUSE,
-                "stood still",
-                paused -> cluster.toEach(paused, "resume", cluster.sim::resume));
+        Runnable resume = standStill(only(member), "pause for " + lasting / 1_000_000 + " ms");
         cluster.processes.at(cluster.now() + lasting, () -> {
             resume.run();
             pauseLater(pauses, member, random, until);

@@ -68,8 +68,7 @@ record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration work
     public List<Duration> faultTimes() {
         SortedSet<Duration> times = new TreeSet<>();
         for (Fault fault : scenario.faults()) {
-            for (int i = 0; i < fault.when().times(); i++) {
-                Duration at = fault.when().at().plus(fault.when().every().multipliedBy(i));
+            for (Duration at : fault.when().beginnings()) {
                 times.add(at);
                 times.add(at.plus(fault.when().lasting()));
             }

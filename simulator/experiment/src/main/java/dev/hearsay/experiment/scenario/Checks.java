@@ -173,8 +173,7 @@ final class Checks {
             return false;
         }
         When when = fault.when();
-        for (int i = 0; i < when.times(); i++) {
-            Duration at = when.at().plus(when.every().multipliedBy(i));
+        for (Duration at : when.beginnings()) {
             boolean begins = up;
             who.choose(scenario.members(), new java.util.BitSet(), new dev.hearsay.core.Prng(0)).stream()
                     .forEach(member -> {

@@ -2,7 +2,9 @@ package dev.hearsay.experiment.scenario;
 
 import dev.hearsay.sim.Network;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Something that happens to the cluster.
@@ -28,6 +30,11 @@ public record Fault(int line, When when, Action action, String text) {
             return !lasting.isZero();
         }
 
+        /** Returns when each of its repetitions begins. */
+        public List<Duration> beginnings() {
+            return Stream.iterate(at, every::plus).limit(times).toList();
+        }
+
         /** Returns when its last repetition ends, or begins if it is never undone. */
         public Duration last() {
             return at.plus(every.multipliedBy(times - 1L)).plus(lasting);
@@ -38,12 +45,12 @@ public record Fault(int line, When when, Action action, String text) {
     public sealed interface Action {
         /** Returns whether the cluster is whole again when the action is not undone. */
         default boolean heals() {
-            return true;
+            return !(this instanceof Disruptive);
         }
 
         /** Returns whether it ends processes, which others then should notice. */
         default boolean kills() {
-            return false;
+            return this instanceof Fatal;
         }
 
         /** Returns whether only a scenario that runs the library can do it. */
@@ -65,21 +72,17 @@ public record Fault(int line, When when, Action action, String text) {
         }
     }
 
+    /** Marks an action that keeps the cluster from being whole until it is undone. */
+    sealed interface Disruptive {}
+
+    /** Marks an action that always ends processes without a goodbye. */
+    sealed interface Fatal {}
+
     /** Ends processes; undone, they start again. */
-    public record Crash(MemberSelector who) implements Action {
-        @Override
-        public boolean kills() {
-            return true;
-        }
-    }
+    public record Crash(MemberSelector who) implements Action, Fatal {}
 
     /** Machines lose their power; undone, their processes start again. */
-    public record PowerOff(MemberSelector who) implements Action {
-        @Override
-        public boolean kills() {
-            return true;
-        }
-    }
+    public record PowerOff(MemberSelector who) implements Action, Fatal {}
 
     /** Starts processes that are down, and has them join through a member that runs. */
     public record Restart(MemberSelector who, boolean elsewhere) implements Action {}
@@ -88,55 +91,25 @@ public record Fault(int line, When when, Action action, String text) {
     public record Leave(MemberSelector who) implements Action {}
 
     /** Processes stand still. */
-    public record Pause(MemberSelector who) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Pause(MemberSelector who) implements Action, Disruptive {}
 
     /** Nothing gets in or out of processes, while their timers run. */
-    public record Block(MemberSelector who) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Block(MemberSelector who) implements Action, Disruptive {}
 
     /** Nothing gets from one side to the other, in either direction. */
-    public record Partition(MemberSelector one, MemberSelector other) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Partition(MemberSelector one, MemberSelector other) implements Action, Disruptive {}
 
     /** Nothing gets from some to others; the other direction works. */
-    public record Cut(MemberSelector from, MemberSelector to) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Cut(MemberSelector from, MemberSelector to) implements Action, Disruptive {}
 
     /** Machines lose that share of what comes in, and of what goes out. */
-    public record Degrade(MemberSelector who, double in, double out) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Degrade(MemberSelector who, double in, double out) implements Action, Disruptive {}
 
     /** Something on the way breaks all held streams. */
     public record BreakStreams(MemberSelector who) implements Action {}
 
     /** Each input takes processes that long. */
-    public record Slow(MemberSelector who, Duration input) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record Slow(MemberSelector who, Duration input) implements Action, Disruptive {}
 
     /** Clocks run faster by that many millionths, or slower. */
     public record Drift(MemberSelector who, double ppm) implements Action {}
@@ -160,23 +133,13 @@ public record Fault(int line, When when, Action action, String text) {
     }
 
     /** Processes end and start again, at random moments, each time another one. */
-    public record Churn(MemberSelector who, double perMinute, Duration down) implements Action {
-        @Override
-        public boolean kills() {
-            return true;
-        }
-    }
+    public record Churn(MemberSelector who, double perMinute, Duration down) implements Action, Fatal {}
 
     /** Processes stand still now and then, at random moments, each for a random time: garbage collection. */
     public record Pauses(MemberSelector who, Duration every, Duration shortest, Duration longest) implements Action {}
 
     /** Two machines cannot reach each other. All others reach both. */
-    public record CutLink(MemberSelector one, MemberSelector other) implements Action {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record CutLink(MemberSelector one, MemberSelector other) implements Action, Disruptive {}
 
     /** Processes stop at once. Undone, they start in random order, {@code first} before the others, {@code empty} on new machines. */
     public record FullRestart(
@@ -202,20 +165,10 @@ public record Fault(int line, When when, Action action, String text) {
     }
 
     /** Machines are lost with their disks. Undone, their processes start on new ones. */
-    public record Replace(MemberSelector who) implements LibraryAction {
-        @Override
-        public boolean kills() {
-            return true;
-        }
-    }
+    public record Replace(MemberSelector who) implements LibraryAction, Fatal {}
 
     /** Processes are killed, and their stores are replaced with copies from an earlier time. Undone, they start again. */
-    public record Restore(MemberSelector who, Duration copiedAt) implements LibraryAction {
-        @Override
-        public boolean kills() {
-            return true;
-        }
-    }
+    public record Restore(MemberSelector who, Duration copiedAt) implements LibraryAction, Fatal {}
 
     /** Processes start on machines that have none. Undone, they leave. */
     public record Job(MemberSelector who) implements LibraryAction {}
@@ -230,12 +183,7 @@ public record Fault(int line, When when, Action action, String text) {
     public record DropConnections(MemberSelector who) implements LibraryAction {}
 
     /** The applications' executors reject tasks. */
-    public record RejectTasks(MemberSelector who) implements LibraryAction {
-        @Override
-        public boolean heals() {
-            return false;
-        }
-    }
+    public record RejectTasks(MemberSelector who) implements LibraryAction, Disruptive {}
 
     /** The applications' executors run tasks late. */
     public record DelayTasks(MemberSelector who, Duration by) implements LibraryAction {}

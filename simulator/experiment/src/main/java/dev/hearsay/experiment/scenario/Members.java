@@ -16,6 +16,10 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
     /** The limit on a scenario's members: full SWIM with shared tables then takes some gigabytes. */
     public static final int MAX_MEMBERS = 50_000;
 
+    private static final Quantity<Integer> MEMBER = Quantity.TEXT
+            .where("must be a member such as n3", text -> text.matches("n[0-9]{1,7}"))
+            .then(text -> Integer.parseInt(text.substring(1)));
+
     /** How a cluster begins. */
     public enum Start {
         /** Everybody has known everybody for long. */
@@ -57,12 +61,7 @@ public record Members(int count, Start start, List<Zone> zones, int watch) {
     static Members read(Section section) {
         int count = section.required("members", 10, Quantity.count(1, MAX_MEMBERS));
         Start start = section.value("start", Start.TOGETHER, Quantity.oneOf(Start.class));
-        int watch = section.value("watch", 0, new Quantity<>("must be a member such as n3", text -> {
-            if (!text.matches("n[0-9]{1,7}")) {
-                throw new IllegalArgumentException("must be a member such as n3");
-            }
-            return Integer.parseInt(text.substring(1));
-        }));
+        int watch = section.value("watch", 0, MEMBER);
         if (watch >= count) {
             section.problem("watch", "there is no n" + watch + ": members are n0 to n" + (count - 1));
             watch = 0;

@@ -25,11 +25,8 @@ public record NetworkPlan(Network base, List<Between> between) {
             "must be a duration such as 1ms, a span such as 1ms..5ms, or a heavy tail such as 'heavy 150us..10ms'",
             NetworkPlan::latency);
 
-    private static final Quantity<Network> PRESET = new Quantity<>("must be lan or wan", name -> switch (name) {
-        case "lan" -> Network.lan();
-        case "wan" -> Network.wan();
-        default -> throw new IllegalArgumentException("must be lan or wan");
-    });
+    private static final Quantity<Network> PRESET = Quantity.oneOf(List.of("lan", "wan"), name -> name)
+            .then(name -> name.equals("lan") ? Network.lan() : Network.wan());
 
     /**
      * What is different between two zones.
@@ -110,9 +107,6 @@ public record NetworkPlan(Network base, List<Between> between) {
             String key,
             Quantity<T> form,
             BiFunction<Network, T, Network> change) {
-        if (!section.has(key)) {
-            return before;
-        }
         List<T> value = section.value(key, List.of(), form.then(List::of));
         if (value.isEmpty()) {
             return before;

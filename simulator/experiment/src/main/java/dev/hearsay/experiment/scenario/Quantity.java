@@ -85,10 +85,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     static Quantity<Integer> count(int least, int most) {
         String rule = "must be a whole number, " + least + " to " + most;
         return new Quantity<>(rule, text -> {
-            if (!COUNT.matcher(text).matches()) {
-                throw new IllegalArgumentException(rule);
-            }
-            BigDecimal value = new BigDecimal(text.replace("_", ""));
+            BigDecimal value = new BigDecimal(match(COUNT, text, rule).group().replace("_", ""));
             if (value.compareTo(BigDecimal.valueOf(least)) < 0 || value.compareTo(BigDecimal.valueOf(most)) > 0) {
                 throw new IllegalArgumentException(rule);
             }
@@ -128,10 +125,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     }
 
     private static double share(String text) {
-        Matcher matcher = SHARE.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(SHARE_OF.rule);
-        }
+        Matcher matcher = match(SHARE, text, SHARE_OF.rule);
         double value = Double.parseDouble(matcher.group(1)) / (matcher.group(2).isEmpty() ? 1 : 100);
         if (value > 1) {
             throw new IllegalArgumentException(SHARE_OF.rule);
@@ -143,10 +137,7 @@ record Quantity<T>(String rule, Function<String, T> reader) {
         if (text.equals("unlimited")) {
             return 0;
         }
-        Matcher matcher = RATE.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(BYTES_PER_SECOND.rule);
-        }
+        Matcher matcher = match(RATE, text, BYTES_PER_SECOND.rule);
         String sign = matcher.group(2);
         double scale = switch (sign.charAt(0)) {
             case 'k' -> 1e3;
@@ -162,10 +153,15 @@ record Quantity<T>(String rule, Function<String, T> reader) {
     }
 
     private static double ppm(String text) {
-        Matcher matcher = PPM.matcher(text);
-        if (!matcher.matches()) {
-            throw new IllegalArgumentException(PARTS_PER_MILLION.rule);
-        }
+        Matcher matcher = match(PPM, text, PARTS_PER_MILLION.rule);
         return Double.parseDouble(matcher.group(1)) * (matcher.group(2).equals("%") ? 10_000 : 1);
+    }
+
+    private static Matcher match(Pattern form, String text, String rule) {
+        Matcher matcher = form.matcher(text);
+        if (!matcher.matches()) {
+            throw new IllegalArgumentException(rule);
+        }
+        return matcher;
     }
 }

@@ -10,7 +10,6 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 
 /**
  * The protocol's settings in a scenario, by the names that {@code docs/configuration.md} gives them for programs. The names are
@@ -22,9 +21,7 @@ final class Settings {
     private Settings() {}
 
     static Config config(Section section, Members members) {
-        Supplier<Config> preset = section.value(
-                "preset", Config::lan, Quantity.oneOf(Preset.class).then(Preset::config));
-        ConfigBuilder builder = preset.get().toBuilder();
+        ConfigBuilder builder = section.value("preset", Preset.LAN, Quantity.oneOf(Preset.class)).config().toBuilder();
         Map<String, Method> setters = setters(ConfigBuilder.class, "");
         setters.remove("heartbeats");
         setters.forEach((name, setter) -> set(section, name, setter, builder));
@@ -49,11 +46,11 @@ final class Settings {
         WAN,
         LOCAL;
 
-        Supplier<Config> config() {
+        Config config() {
             return switch (this) {
-                case LAN -> Config::lan;
-                case WAN -> Config::wan;
-                case LOCAL -> Config::local;
+                case LAN -> Config.lan();
+                case WAN -> Config.wan();
+                case LOCAL -> Config.local();
             };
         }
     }
