@@ -5,6 +5,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.scenario.Members;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.spread.SharingDelegate;
+import dev.hearsay.gossipsub.sim.Timeline;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.SimulationBuilder;
@@ -20,7 +21,7 @@ final class BareProcesses implements Processes, Simulation.Listener {
     private final Members members;
     private final Simulation sim;
     private final GroundTruth truth;
-    private final Schedule schedule = new Schedule();
+    private final Timeline schedule = new Timeline();
     private final Prng seeds;
 
     BareProcesses(Scenario scenario, long seed, GroundTruth truth) {
@@ -52,14 +53,16 @@ final class BareProcesses implements Processes, Simulation.Listener {
 
     @Override
     public void at(long nanos, Runnable action) {
-        schedule.at(nanos, action);
+        schedule.after(nanos - schedule.now(), action);
     }
 
     @Override
     public void runUntil(long nanos) {
         while (schedule.next() <= nanos) {
             sim.run(Duration.ofNanos(schedule.next() - now()));
-            schedule.act(now());
+            while (schedule.step(now())) {
+                // All actions of this moment come before the simulation goes on.
+            }
         }
         sim.run(Duration.ofNanos(nanos - now()));
     }
@@ -121,7 +124,7 @@ final class BareProcesses implements Processes, Simulation.Listener {
 
     private void retry(int member) {
         long since = now();
-        schedule.at(since + RETRY_NANOS, () -> {
+        at(since + RETRY_NANOS, () -> {
             if (truth.upSince(member, since) && sim.node(member).members().live() <= 1) {
                 join(member);
             }

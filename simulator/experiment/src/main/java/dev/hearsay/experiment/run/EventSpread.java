@@ -8,23 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.LongToDoubleFunction;
 
 /** The user events of a run: who fired them, and when each member heard. */
 final class EventSpread extends Spread<EventSpread.Fired> {
     private static final String PREFIX = "load-";
     private static final int MAX_POINTS = 200;
 
-    private final Expected expected;
+    /** How many members should have heard of an event that many nanoseconds after it was fired. */
+    private final LongToDoubleFunction expected;
+
     private final Map<Integer, Fired> open = new TreeMap<>();
     private final List<Curve> curves = new ArrayList<>();
     private int fired;
     private long copies;
-
-    /** How many members theory expects to have heard, a given time after an event was fired. */
-    @FunctionalInterface
-    interface Expected {
-        double informed(long nanos);
-    }
 
     /** One event that is still followed. */
     static final class Fired extends Spread.Thing {
@@ -37,7 +34,7 @@ final class EventSpread extends Spread<EventSpread.Fired> {
         }
     }
 
-    EventSpread(int members, GroundTruth truth, Expected expected) {
+    EventSpread(int members, GroundTruth truth, LongToDoubleFunction expected) {
         super(members, truth);
         this.expected = expected;
     }
@@ -96,7 +93,7 @@ final class EventSpread extends Spread<EventSpread.Fired> {
             double time = about.times.get(count - 1);
             seconds.add(time);
             informed.add(count);
-            theory.add(expected.informed(Math.round(time * 1e9)));
+            theory.add(expected.applyAsDouble(Math.round(time * 1e9)));
         }
         return new Curve(
                 PREFIX + about.number,

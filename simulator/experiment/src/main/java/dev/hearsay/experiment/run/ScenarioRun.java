@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One run of a scenario. All invariants are checked after every input; the first violation, or an unexpected exception,
@@ -239,11 +240,11 @@ public final class ScenarioRun implements Simulation.Listener {
     }
 
     private double stateVersions() {
-        return cluster.sim.nodes().stream()
-                .filter(node -> node.isUp() && !node.isPaused())
-                .mapToLong(node -> node.core().state().sum())
-                .distinct()
-                .count();
+        return running().mapToLong(node -> node.core().state().sum()).distinct().count();
+    }
+
+    private Stream<SimNode> running() {
+        return cluster.sim.nodes().stream().filter(node -> node.isUp() && !node.isPaused());
     }
 
     private List<Verdict> verdicts(Measurements measured) {
@@ -272,9 +273,7 @@ public final class ScenarioRun implements Simulation.Listener {
 
     /** Describes a member whose count of live members is wrong. */
     private String dissent() {
-        List<SimNode> running = cluster.sim.nodes().stream()
-                .filter(node -> node.isUp() && !node.isPaused())
-                .toList();
+        List<SimNode> running = running().toList();
         return running.stream()
                 .filter(node -> node.members().live() != running.size())
                 .findFirst()

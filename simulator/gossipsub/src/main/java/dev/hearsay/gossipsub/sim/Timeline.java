@@ -25,6 +25,12 @@ public class Timeline {
         events.add(new Event(now + delayNanos, scheduled++, action));
     }
 
+    /** Returns the time of the next action; {@link Long#MAX_VALUE} if none is left. */
+    public final long next() {
+        Event first = events.peek();
+        return first == null ? Long.MAX_VALUE : first.at;
+    }
+
     /** Runs the next event if it is due by that time. Otherwise moves the clock there, and returns false. */
     public final boolean step(long untilNanos) {
         Event next = events.peek();
