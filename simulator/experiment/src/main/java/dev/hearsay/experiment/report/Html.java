@@ -38,6 +38,14 @@ public final class Html {
         return open(tag, attributes).text(text).close(tag);
     }
 
+    /** Adds a name and its value to a description list. The kind is the class of the value, or empty. */
+    public Html fact(String name, String value, String kind) {
+        return open("div")
+                .element("dt", name)
+                .element("dd", value, "class", kind)
+                .close("div");
+    }
+
     /** Appends a line feed, for readers of the source. */
     public Html line() {
         out.append('\n');

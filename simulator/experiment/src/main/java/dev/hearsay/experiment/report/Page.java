@@ -31,6 +31,14 @@ public final class Page {
 
     private Page() {}
 
+    /** Begins a page's header with its title and badge. The caller closes a {@code div} and the {@code header}. */
+    public static Html header(String brow, String title, String badge, boolean good) {
+        Html top = new Html().open("header", "class", "top").open("div");
+        top.element("p", brow, "class", "brow").open("div", "class", "title").element("h1", title);
+        return top.element("span", badge, "class", "badge " + (good ? "good" : "bad"))
+                .close("div");
+    }
+
     /**
      * Writes a page.
      *

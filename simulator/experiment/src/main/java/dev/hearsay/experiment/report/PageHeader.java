@@ -17,21 +17,17 @@ final class PageHeader {
 
     /** Returns the header's HTML. */
     String write() {
-        Html top = new Html();
-        top.open("header", "class", "top").open("div");
-        top.element("p", "Hearsay simulation", "class", "brow").open("div", "class", "title");
-        top.element("h1", result.scenario());
-        top.element("span", badge(), "class", "badge " + (result.passed() ? "good" : "bad"));
-        top.close("div").line();
+        Html top = Page.header("Hearsay simulation", result.scenario(), badge(), result.passed())
+                .line();
         String about = about();
         if (!about.isEmpty()) {
             top.element("p", about, "class", "about").line();
         }
         top.open("dl", "class", "facts");
-        fact(top, "Members", Unit.COUNT.show(result.members()), "");
-        fact(top, "Virtual time", Unit.SECONDS.show(result.seconds()), "");
-        fact(top, "Seed", String.valueOf(result.seed()), "");
-        fact(top, "Trace hash", result.traceHash(), "hash");
+        top.fact("Members", Unit.COUNT.show(result.members()), "");
+        top.fact("Virtual time", Unit.SECONDS.show(result.seconds()), "");
+        top.fact("Seed", String.valueOf(result.seed()), "");
+        top.fact("Trace hash", result.traceHash(), "hash");
         top.close("dl").line();
         top.open("nav", "class", "contents", "aria-label", "Contents");
         List.of(
@@ -67,10 +63,6 @@ final class PageHeader {
             return "✕ Expectations failed";
         }
         return result.verdicts().isEmpty() ? "✓ Completed" : "✓ As expected";
-    }
-
-    private static void fact(Html top, String name, String value, String kind) {
-        top.open("div").element("dt", name).element("dd", value, "class", kind).close("div");
     }
 
     /** Returns the anchor of the section with that title. */

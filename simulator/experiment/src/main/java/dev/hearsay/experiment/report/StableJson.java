@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 
@@ -28,19 +29,19 @@ public final class StableJson {
 
     /** Formats a tree in one line, without a line end. */
     public static String line(JsonNode tree) {
-        try {
-            return MAPPER.writeValueAsString(tree);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("a tree can always be written", e);
-        }
+        return write(MAPPER.writer(), tree);
     }
 
     /** Formats a tree with indentation and a final line end. */
     public static String pretty(JsonNode tree) {
         // Not the platform's line ends.
         DefaultPrettyPrinter printer = new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n"));
+        return write(MAPPER.writer(printer), tree) + "\n";
+    }
+
+    private static String write(ObjectWriter writer, JsonNode tree) {
         try {
-            return MAPPER.writer(printer).writeValueAsString(tree) + "\n";
+            return writer.writeValueAsString(tree);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a tree can always be written", e);
         }

@@ -31,14 +31,14 @@ final class CsvFiles {
         try (BufferedWriter out = Files.newBufferedWriter(target)) {
             Csv.row(out, head.toArray());
             for (Row row : results.rows()) {
-                List<String> cells =
+                List<Object> cells =
                         new ArrayList<>(points.get(row.point()).parameters().values());
-                cells.add(Long.toString(row.seed()));
-                cells.add(Boolean.toString(row.passed()));
+                cells.add(row.seed());
+                cells.add(row.passed());
                 cells.add(row.failure());
                 cells.add(String.join("; ", row.unmet()));
                 cells.add(row.traceHash());
-                cells.add(Integer.toString(row.members()));
+                cells.add(row.members());
                 cells.add(StableJson.number(row.seconds()));
                 for (String metric : metrics) {
                     Double value = row.metrics().get(metric);
@@ -59,18 +59,18 @@ final class CsvFiles {
             Csv.row(out, head.toArray());
             for (Map.Entry<Point, List<Row>> point : results.byPoint().entrySet()) {
                 List<Row> rows = point.getValue();
-                long failed = rows.stream().filter(row -> !row.passed()).count();
+                long failed = Row.failed(rows).size();
                 for (String metric : metrics) {
                     Optional<Summary> measured = Summary.of(metric, rows);
                     if (measured.isEmpty()) {
                         continue;
                     }
                     Summary summary = measured.get();
-                    List<String> cells =
+                    List<Object> cells =
                             new ArrayList<>(point.getKey().parameters().values());
-                    cells.addAll(List.of(Integer.toString(rows.size()), Long.toString(failed), metric));
+                    cells.addAll(List.of(rows.size(), failed, metric));
                     cells.add(Metric.named(metric).unit().name().toLowerCase(Locale.ROOT));
-                    cells.add(Integer.toString(summary.n()));
+                    cells.add(summary.n());
                     cells.add(StableJson.number(summary.mean()));
                     cells.add(StableJson.number(summary.median()));
                     cells.add(StableJson.number(summary.p5()));

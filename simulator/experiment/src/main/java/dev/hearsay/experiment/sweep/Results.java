@@ -30,15 +30,13 @@ public record Results(Plan plan, List<Row> rows) {
     /** Runs of the plan without a row. */
     public List<Run> missing() {
         Set<String> there = new HashSet<>();
-        rows.forEach(row -> there.add(row.point() + "/" + row.seed()));
-        return plan.runs().stream()
-                .filter(run -> !there.contains(run.point().index() + "/" + run.seed()))
-                .toList();
+        rows.forEach(row -> there.add(row.key()));
+        return plan.runs().stream().filter(run -> !there.contains(run.key())).toList();
     }
 
     /** Returns how many runs broke an invariant or an expectation, or ended in an error. */
     public int failed() {
-        return (int) rows.stream().filter(row -> !row.passed()).count();
+        return Row.failed(rows).size();
     }
 
     /** Returns the rows of each point, in the order of the grid. A point without rows has an empty list. */

@@ -75,6 +75,16 @@ public record Row(
         return failure.isEmpty() && unmet.isEmpty();
     }
 
+    /** Returns the {@link Run#key()} of its run. */
+    String key() {
+        return Run.key(point, seed);
+    }
+
+    /** Returns the rows that did not pass. */
+    static List<Row> failed(List<Row> rows) {
+        return rows.stream().filter(row -> !row.passed()).toList();
+    }
+
     /** Keeps the first line, because an invariant's message goes on with the inputs that led to it. */
     private static String cut(String text) {
         String line = text.lines().findFirst().orElse("");

@@ -17,14 +17,8 @@ public final class RowJson {
 
     /** Returns the line, without its end. */
     public static String line(Row row) {
-        return StableJson.line(tree(row));
-    }
-
-    static ObjectNode tree(Row row) {
-        ObjectNode tree = StableJson.object();
-        tree.put("point", row.point());
-        tree.put("seed", row.seed());
-        return rest(tree, row);
+        ObjectNode tree = StableJson.object().put("point", row.point()).put("seed", row.seed());
+        return StableJson.line(rest(tree, row));
     }
 
     /** Adds what a row has besides its place. */

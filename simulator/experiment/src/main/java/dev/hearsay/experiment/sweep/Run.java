@@ -11,4 +11,13 @@ public record Run(Point point, long seed) {
     public String show() {
         return "seed " + seed + (point.parameters().isEmpty() ? "" : " at " + point.show());
     }
+
+    /** Returns what tells this run from the others of its sweep. */
+    String key() {
+        return key(point.index(), seed);
+    }
+
+    static String key(int point, long seed) {
+        return point + "/" + seed;
+    }
 }

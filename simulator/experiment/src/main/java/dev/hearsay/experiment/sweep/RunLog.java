@@ -162,7 +162,7 @@ final class RunLog implements AutoCloseable {
             throw new SweepException(
                     place + ": there is no point " + row.point() + " with seed " + row.seed() + " in this sweep");
         }
-        Row before = rows.putIfAbsent(row.point() + "/" + row.seed(), row);
+        Row before = rows.putIfAbsent(row.key(), row);
         if (before != null && !before.equals(row)) {
             throw new SweepException(place + ": seed " + row.seed() + " at point " + row.point()
                     + " has two results that differ: the program or the machine is at fault; delete one");

@@ -100,7 +100,7 @@ public final class ShardMerge {
         }
         int twice = 0;
         for (Row row : content.rows()) {
-            String key = row.point() + "/" + row.seed();
+            String key = row.key();
             Row before = rows.putIfAbsent(key, row);
             if (before == null) {
                 origins.put(key, file);

@@ -1,7 +1,7 @@
 package dev.hearsay.experiment.sweep;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.hipparchus.distribution.continuous.TDistribution;
 import org.hipparchus.stat.StatUtils;
@@ -24,17 +24,12 @@ public record Summary(int n, double mean, double median, double p5, double p95, 
 
     /** Summarizes a metric; empty if no run measured it. */
     public static Optional<Summary> of(String metric, List<Row> rows) {
-        List<Double> values = new ArrayList<>();
-        for (Row row : rows) {
-            Double value = row.metrics().get(metric);
-            if (value != null) {
-                values.add(value);
-            }
-        }
-        return values.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        of(values.stream().mapToDouble(Double::doubleValue).toArray()));
+        double[] values = rows.stream()
+                .map(row -> row.metrics().get(metric))
+                .filter(Objects::nonNull)
+                .mapToDouble(Double::doubleValue)
+                .toArray();
+        return values.length == 0 ? Optional.empty() : Optional.of(of(values));
     }
 
     /** Summarizes at least one value. */

@@ -82,18 +82,17 @@ public final class Sweep {
         try (RunLog open = opened.log()) {
             closeLog = open::close;
             Set<String> mine = new HashSet<>();
-            runs.forEach(run -> mine.add(key(run.point().index(), run.seed())));
+            runs.forEach(run -> mine.add(run.key()));
             List<Row> rows = new ArrayList<>();
             for (Row row : opened.content().rows()) {
-                if (!mine.remove(key(row.point(), row.seed()))) {
+                if (!mine.remove(row.key())) {
                     throw new SweepException(folder.resolve(shard.file()) + " has a run that is not of shard "
                             + shard.show() + ": seed " + row.seed() + " at point " + row.point());
                 }
                 rows.add(row);
             }
-            List<Run> todo = new ArrayList<>(runs.stream()
-                    .filter(run -> mine.contains(key(run.point().index(), run.seed())))
-                    .toList());
+            List<Run> todo = new ArrayList<>(
+                    runs.stream().filter(run -> mine.contains(run.key())).toList());
             // Run all points with one seed before the next, so that an interrupted sweep has some of every point.
             todo.sort(Comparator.comparingLong(Run::seed));
             listener.begins(rows.size(), runs.size(), opened.content().cut());
@@ -122,10 +121,6 @@ public final class Sweep {
             throw new SweepException(folder + " has runs of another version of Hearsay: " + run.show()
                     + " has another result now. Take another --out, or the version that began it");
         }
-    }
-
-    private static String key(int point, long seed) {
-        return point + "/" + seed;
     }
 
     /** Starts no further run, and closes the file after the row that is being written. Does not wait for runs. */

@@ -49,25 +49,15 @@ final class SweepPage {
     }
 
     private String header() {
-        Html top = new Html();
         int failed = results.failed();
         int missing = results.missing().size();
-        top.open("header", "class", "top").open("div").element("p", "Hearsay sweep", "class", "brow");
-        top.open("div", "class", "title").element("h1", results.plan().scenario());
-        top.element(
-                "span",
-                failed == 0 ? "All as expected" : failed + " failed",
-                "class",
-                "badge " + (failed == 0 ? "good" : "bad"));
-        top.close("div").open("dl", "class", "facts");
-        fact(top, "Points", String.valueOf(rows.size()));
-        fact(top, "Seeds", results.plan().seeds().show());
-        fact(top, "Runs", results.rows().size() + (missing == 0 ? "" : " (" + missing + " missing)"));
+        String badge = failed == 0 ? "All as expected" : failed + " failed";
+        Html top = Page.header("Hearsay sweep", results.plan().scenario(), badge, failed == 0);
+        top.open("dl", "class", "facts");
+        top.fact("Points", String.valueOf(rows.size()), "");
+        top.fact("Seeds", results.plan().seeds().show(), "");
+        top.fact("Runs", results.rows().size() + (missing == 0 ? "" : " (" + missing + " missing)"), "");
         return top.close("dl").close("div").close("header").toString();
-    }
-
-    private static void fact(Html top, String name, String value) {
-        top.open("div").element("dt", name).element("dd", value).close("div");
     }
 
     private void plots() {
@@ -146,14 +136,7 @@ final class SweepPage {
         rows.entrySet().stream().limit(MAX_POINTS).forEach(point -> {
             html.open("tr");
             point.getKey().values().forEach(value -> html.element("td", value));
-            List<Row> runs = point.getValue();
-            html.element("td", String.valueOf(runs.size()), "class", "number");
-            html.element(
-                    "td",
-                    String.valueOf(runs.stream().filter(row -> !row.passed()).count()),
-                    "class",
-                    "number");
-            metrics.forEach(metric -> html.element("td", SweepTable.cell(metric, runs), "class", "number"));
+            SweepTable.figures(metrics, point.getValue()).forEach(cell -> html.element("td", cell, "class", "number"));
             html.close("tr").line();
         });
         html.close("tbody").close("table").close("div");

@@ -72,10 +72,7 @@ public final class SweepTable {
         Map<Point, List<Row>> byPoint = results.byPoint();
         byPoint.entrySet().stream().limit(MAX_POINTS).forEach(point -> {
             List<String> cells = new ArrayList<>(point.getKey().parameters().values());
-            List<Row> runs = point.getValue();
-            cells.add(Integer.toString(runs.size()));
-            cells.add(Long.toString(runs.stream().filter(row -> !row.passed()).count()));
-            metrics.forEach(metric -> cells.add(cell(metric, runs)));
+            cells.addAll(figures(metrics, point.getValue()));
             rows.add(cells);
         });
         StringBuilder text = new StringBuilder(align(rows, results.plan().axes().size()));
@@ -86,8 +83,17 @@ public final class SweepTable {
         return text.toString();
     }
 
+    /** Returns the cells of a point: its runs, those that failed, and each metric. */
+    static List<String> figures(List<String> metrics, List<Row> runs) {
+        List<String> cells = new ArrayList<>();
+        cells.add(Integer.toString(runs.size()));
+        cells.add(Integer.toString(Row.failed(runs).size()));
+        metrics.forEach(metric -> cells.add(cell(metric, runs)));
+        return cells;
+    }
+
     /** Formats a metric's mean, half the width of its interval, and how many runs measured it if not all did. */
-    static String cell(String metric, List<Row> runs) {
+    private static String cell(String metric, List<Row> runs) {
         Optional<Summary> summary = Summary.of(metric, runs);
         if (summary.isEmpty()) {
             return "-";
@@ -102,7 +108,7 @@ public final class SweepTable {
     private static String failures(Results results) {
         List<Point> points = results.plan().points();
         StringBuilder text = new StringBuilder();
-        List<Row> failed = results.rows().stream().filter(row -> !row.passed()).toList();
+        List<Row> failed = Row.failed(results.rows());
         for (Row row : failed.subList(0, Math.min(MAX_FAILURES, failed.size()))) {
             String why = row.failure().isEmpty() ? "not met: " + String.join("; ", row.unmet()) : row.failure();
             text.append("failed: ")
