@@ -1,6 +1,7 @@
 package dev.hearsay.experiment;
 
 import dev.hearsay.core.Prng;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -41,11 +42,7 @@ public final class Dice {
 
     /** Draws an index in proportion to its weight. */
     public int weighted(int... weights) {
-        int sum = 0;
-        for (int weight : weights) {
-            sum += weight;
-        }
-        int at = random.below(sum);
+        int at = random.below(Arrays.stream(weights).sum());
         int index = 0;
         while (at >= weights[index]) {
             at -= weights[index];

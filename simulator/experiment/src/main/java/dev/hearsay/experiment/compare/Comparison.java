@@ -71,7 +71,7 @@ public record Comparison(
                 .flatMap(List::stream)
                 .filter(TestedMetric::differs)
                 .toList();
-        Correction correction = Correction.of(
+        Correction correction = new Correction(
                 differing.stream().map(each -> each.judgement().orElseThrow()).toList());
         int next = 0;
         List<AtPoint> points = new ArrayList<>();
@@ -115,7 +115,7 @@ public record Comparison(
             names.retainAll(chosen);
         }
         List<TestedMetric> tested = new ArrayList<>();
-        tested.add(TestedMetric.of(
+        tested.add(new TestedMetric(
                 Finding.FAILED.name(),
                 values(before, Finding.FAILED.name()),
                 values(after, Finding.FAILED.name()),
@@ -124,7 +124,7 @@ public record Comparison(
         for (String name : names) {
             Map<Long, Double> ours = values(before, name);
             Map<Long, Double> theirs = values(after, name);
-            tested.add(TestedMetric.of(name, ours, theirs, before.size() - ours.size(), after.size() - theirs.size()));
+            tested.add(new TestedMetric(name, ours, theirs, before.size() - ours.size(), after.size() - theirs.size()));
         }
         return tested;
     }

@@ -5,6 +5,7 @@ import dev.hearsay.experiment.compare.Finding.Verdict;
 import dev.hearsay.experiment.run.Metric;
 import dev.hearsay.experiment.sweep.Point;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -199,10 +200,9 @@ public final class ComparisonText {
         if (same == comparison.points().size()) {
             return "The same runs.";
         }
-        long worse = all.stream().filter(verdict -> verdict == Verdict.WORSE).count();
-        long better = all.stream().filter(verdict -> verdict == Verdict.BETTER).count();
-        long changed =
-                all.stream().filter(verdict -> verdict == Verdict.CHANGED).count();
+        int worse = Collections.frequency(all, Verdict.WORSE);
+        int better = Collections.frequency(all, Verdict.BETTER);
+        int changed = Collections.frequency(all, Verdict.CHANGED);
         return worse + " worse, " + better + " better, " + changed + " otherwise changed, in "
                 + count(comparison.tests(), "test") + " (Holm, level " + percent(Correction.LEVEL) + "; changes below "
                 + percent(comparison.least()) + " are negligible).";

@@ -19,19 +19,14 @@ final class Correction {
     private final double[] adjusted;
     private final boolean[] tested;
 
-    private Correction(double[] adjusted, boolean[] tested) {
-        this.adjusted = adjusted;
-        this.tested = tested;
-    }
-
     /** Judges all tests of one comparison. */
-    static Correction of(List<Judgement> tests) {
+    Correction(List<Judgement> tests) {
         int share = 1;
         while (attainable(tests, LEVEL / share) > share) {
             share++;
         }
-        boolean[] tested = new boolean[tests.size()];
-        double[] adjusted = new double[tests.size()];
+        tested = new boolean[tests.size()];
+        adjusted = new double[tests.size()];
         Arrays.fill(adjusted, 1);
         List<Integer> order = new ArrayList<>();
         for (int i = 0; i < tests.size(); i++) {
@@ -47,7 +42,6 @@ final class Correction {
             before = Math.max(before, Math.min(1, p));
             adjusted[order.get(i)] = before;
         }
-        return new Correction(adjusted, tested);
     }
 
     private static long attainable(List<Judgement> tests, double level) {

@@ -14,4 +14,11 @@ package dev.hearsay.experiment.compare;
 record Judgement(String test, double p, double attainable, int direction, double shift, double low, double high) {
     /** The probability in each tail outside the confidence interval. */
     static final double TAIL = 0.025;
+
+    /** Takes the shift from the pairs. Its interval skips that many at each end, or is unbounded if that is negative. */
+    static Judgement of(String test, double p, double attainable, int direction, OrderedPairs pairs, long skipped) {
+        double low = skipped < 0 ? Double.NEGATIVE_INFINITY : pairs.kth(skipped + 1);
+        double high = skipped < 0 ? Double.POSITIVE_INFINITY : pairs.kth(pairs.size() - skipped);
+        return new Judgement(test, p, attainable, direction, pairs.median(), low, high);
+    }
 }

@@ -30,9 +30,7 @@ final class OrderedPairs {
     }
 
     private static double[] sorted(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted;
+        return Arrays.stream(values).sorted().toArray();
     }
 
     /** Returns how many pairs there are. */

@@ -20,10 +20,7 @@ final class RankSum {
         double[] pooled = Arrays.copyOf(before, all);
         System.arraycopy(after, 0, pooled, before.length, after.length);
         int[] ranks = SignedRank.doubledRanks(pooled);
-        int sum = 0;
-        for (int i = before.length; i < all; i++) {
-            sum += ranks[i];
-        }
+        int sum = Arrays.stream(ranks, before.length, all).sum();
         boolean same = Arrays.stream(pooled).distinct().count() == 1;
         double p = 1;
         double attainable = 1;
@@ -36,16 +33,13 @@ final class RankSum {
             p = normal(ranks, sum, after.length);
             attainable = Math.min(1, 2 / choices(all, after.length));
         }
-        OrderedPairs differences = OrderedPairs.differences(before, after);
-        long skipped = skipped(before.length, after.length);
-        return new Judgement(
+        return Judgement.of(
                 "Mann-Whitney",
                 p,
                 attainable,
                 Long.compare(sum, (long) after.length * (all + 1)),
-                differences.median(),
-                skipped < 0 ? Double.NEGATIVE_INFINITY : differences.kth(skipped + 1),
-                skipped < 0 ? Double.POSITIVE_INFINITY : differences.kth(differences.size() - skipped));
+                OrderedPairs.differences(before, after),
+                skipped(before.length, after.length));
     }
 
     /** Returns the greatest sum of {@code taken} ranks, or the least. */

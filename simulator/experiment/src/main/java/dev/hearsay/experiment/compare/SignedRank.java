@@ -33,16 +33,13 @@ final class SignedRank {
         double p = changed.length == 0
                 ? 1
                 : changed.length <= MAX_EXACT ? SubsetSums.coins(ranks).twoSided(plus) : normal(ranks, plus, all);
-        OrderedPairs means = OrderedPairs.means(differences);
-        long skipped = skipped(differences.length);
-        return new Judgement(
+        return Judgement.of(
                 "Wilcoxon signed-rank",
                 p,
                 Math.min(1, Math.scalb(2.0, -changed.length)),
                 Integer.compare(2 * plus, all),
-                means.median(),
-                skipped < 0 ? Double.NEGATIVE_INFINITY : means.kth(skipped + 1),
-                skipped < 0 ? Double.POSITIVE_INFINITY : means.kth(means.size() - skipped));
+                OrderedPairs.means(differences),
+                skipped(differences.length));
     }
 
     /** Returns twice the ranks, which are whole numbers even where ties share a rank. */
@@ -51,11 +48,7 @@ final class SignedRank {
             return new int[0];
         }
         double[] ranks = new NaturalRanking(NaNStrategy.FAILED, TiesStrategy.AVERAGE).rank(values);
-        int[] doubled = new int[ranks.length];
-        for (int i = 0; i < ranks.length; i++) {
-            doubled[i] = (int) Math.round(2 * ranks[i]);
-        }
-        return doubled;
+        return Arrays.stream(ranks).mapToInt(rank -> (int) Math.round(2 * rank)).toArray();
     }
 
     private static double normal(int[] doubledRanks, int plus, int all) {

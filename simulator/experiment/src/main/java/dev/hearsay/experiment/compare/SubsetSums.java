@@ -16,7 +16,7 @@ final class SubsetSums {
 
     /** Returns the distribution when a coin toss decides on each weight. */
     static SubsetSums coins(int[] weights) {
-        double[] ways = new double[sum(weights) + 1];
+        double[] ways = new double[Arrays.stream(weights).sum() + 1];
         ways[0] = 1;
         int most = 0;
         for (int weight : weights) {
@@ -30,7 +30,7 @@ final class SubsetSums {
 
     /** Returns the distribution when exactly {@code taken} weights are chosen at random. */
     static SubsetSums choices(int[] weights, int taken) {
-        double[][] ways = new double[taken + 1][sum(weights) + 1];
+        double[][] ways = new double[taken + 1][Arrays.stream(weights).sum() + 1];
         ways[0][0] = 1;
         int most = 0;
         for (int i = 0; i < weights.length; i++) {
@@ -47,14 +47,6 @@ final class SubsetSums {
         double[] counts = ways[taken];
         double all = Arrays.stream(counts).sum();
         return new SubsetSums(Arrays.stream(counts).map(count -> count / all).toArray());
-    }
-
-    private static int sum(int[] weights) {
-        int sum = 0;
-        for (int weight : weights) {
-            sum += weight;
-        }
-        return sum;
     }
 
     /** Returns the probability of that sum or less. */

@@ -18,49 +18,38 @@ final class TestedMetric {
     private final int unmeasuredAfter;
     private final Optional<Judgement> judgement;
 
-    private TestedMetric(
-            String metric,
-            boolean paired,
-            double[] before,
-            double[] after,
-            int unmeasuredBefore,
-            int unmeasuredAfter,
-            Optional<Judgement> judgement) {
-        this.metric = metric;
-        this.paired = paired;
-        this.before = before;
-        this.after = after;
-        this.unmeasuredBefore = unmeasuredBefore;
-        this.unmeasuredAfter = unmeasuredAfter;
-        this.judgement = judgement;
-    }
-
-    Optional<Judgement> judgement() {
-        return judgement;
-    }
-
     /**
      * Tests a metric.
      *
      * @param before values by seed
      * @param after values by seed
      */
-    static TestedMetric of(
+    TestedMetric(
             String metric,
             Map<Long, Double> before,
             Map<Long, Double> after,
             int unmeasuredBefore,
             int unmeasuredAfter) {
+        this.metric = metric;
+        this.unmeasuredBefore = unmeasuredBefore;
+        this.unmeasuredAfter = unmeasuredAfter;
         List<Long> both = before.keySet().stream().filter(after::containsKey).toList();
         // Pairs are worth more than as many runs without partner, but not if most runs have none.
-        boolean paired = !both.isEmpty() && 2 * both.size() >= Math.min(before.size(), after.size());
-        double[] ours = values(before, paired ? both : List.copyOf(before.keySet()));
-        double[] theirs = values(after, paired ? both : List.copyOf(after.keySet()));
-        Optional<Judgement> judgement = Optional.empty();
-        if (ours.length > 0 && theirs.length > 0) {
-            judgement = Optional.of(paired ? SignedRank.of(differences(ours, theirs)) : RankSum.of(ours, theirs));
+        this.paired = !both.isEmpty() && 2 * both.size() >= Math.min(before.size(), after.size());
+        this.before = values(before, paired ? both : List.copyOf(before.keySet()));
+        this.after = values(after, paired ? both : List.copyOf(after.keySet()));
+        this.judgement = test(paired, this.before, this.after);
+    }
+
+    private static Optional<Judgement> test(boolean paired, double[] before, double[] after) {
+        if (before.length == 0 || after.length == 0) {
+            return Optional.empty();
         }
-        return new TestedMetric(metric, paired, ours, theirs, unmeasuredBefore, unmeasuredAfter, judgement);
+        return Optional.of(paired ? SignedRank.of(differences(before, after)) : RankSum.of(before, after));
+    }
+
+    Optional<Judgement> judgement() {
+        return judgement;
     }
 
     private static double[] values(Map<Long, Double> all, List<Long> seeds) {
