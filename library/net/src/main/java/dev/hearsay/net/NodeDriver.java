@@ -19,6 +19,7 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.node.runtime.ViewPublisher;
 import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.wire.AnnouncedPeers;
 import dev.hearsay.wire.AnnouncementTable;
@@ -32,8 +33,6 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.PromiseCombiner;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +80,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final StreamClient client;
     private final StreamServer server;
     private final PendingJoins joins = new PendingJoins();
+    private final ViewPublisher publisher;
     private final LoadMeter meter;
     private final PauseLog pauses;
     private final TimerQueue timers;
@@ -89,10 +89,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     /** Read for each packet and stream, so a change applies from the next one on. */
     private volatile WireConfig wire;
 
-    private volatile PublishedView snapshot;
-    private List<Event> events = new ArrayList<>();
     private long publishedAt = System.nanoTime();
-    private long figuresAt = publishedAt;
     private boolean publishing;
     private boolean inTurn;
     private boolean stopped;
@@ -131,7 +128,8 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.client = new StreamClient(channels, joins);
         this.server = new StreamServer(channels, client);
         Member self = node.self();
-        this.snapshot = new PublishedView(self, 0, List.of(self), 1, Figures.of(node, drops, traffic));
+        this.publisher = new ViewPublisher(table, joins, host::onEvents, () -> Figures.of(node, drops, traffic));
+        publisher.showAlone(self, publishedAt);
     }
 
     /** Starts the sockets and the node. Listeners do not hear the node's own join. */
@@ -139,7 +137,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         packets.start(loop).addListener(this::registered);
         server.start(loop).addListener(this::registered);
         input(begin);
-        events.clear();
+        publisher.discardEvents();
         endTurn();
     }
 
@@ -161,7 +159,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public PublishedView snapshot() {
-        return snapshot;
+        return publisher.view();
     }
 
     @Override
@@ -231,7 +229,7 @@ final class NodeDriver implements NodeLoop, Outbox {
             input.apply(node, now, this);
         } catch (RuntimeException | StackOverflowError | AssertionError broken) {
             log.error("node '{}' is broken and stops", name, broken);
-            events.clear();
+            publisher.discardEvents();
             stop(new IllegalStateException("node '" + name + "' is broken: " + broken, broken));
         } finally {
             inTurn = false;
@@ -249,7 +247,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         long wait = publishedAt + table.size() * PACE_NANOS - System.nanoTime();
         if (wait <= 0) {
             publish();
-        } else if (!publishing && (table.changed() || !events.isEmpty())) {
+        } else if (!publishing && publisher.pending()) {
             publishing = true;
             loop.schedule(this::publishLater, wait, TimeUnit.NANOSECONDS);
         }
@@ -265,13 +263,11 @@ final class NodeDriver implements NodeLoop, Outbox {
         if (stopped) {
             return;
         }
-        publishSnapshot();
-        if (!events.isEmpty()) {
-            List<Event> said = events;
-            events = new ArrayList<>();
-            said.forEach(joins::on);
-            host.onEvents(said);
+        long now = System.nanoTime();
+        if (publisher.renewView(node.self(), now)) {
+            publishedAt = now;
         }
+        publisher.deliverEvents();
     }
 
     private void publishLater() {
@@ -402,7 +398,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public void say(Event event) {
         if (!stopped) {
-            events.add(event);
+            publisher.add(event);
             publish();
         }
     }
@@ -413,23 +409,7 @@ final class NodeDriver implements NodeLoop, Outbox {
             pauses.tell(name, pause, System.nanoTime());
         }
         if (!host.onState(event)) {
-            events.add(event);
+            publisher.add(event);
         }
-    }
-
-    private void publishSnapshot() {
-        long now = System.nanoTime();
-        boolean changed = table.takeChanged();
-        boolean due = now - figuresAt >= PublishedView.FIGURES_NANOS;
-        if (!changed && !due) {
-            return;
-        }
-        PublishedView before = snapshot;
-        List<Member> members = changed ? PublishedView.copy(table) : before.members();
-        long version = changed ? before.version() + 1 : before.version();
-        Figures figures = due ? Figures.of(node, drops, traffic) : before.figures();
-        figuresAt = due ? now : figuresAt;
-        publishedAt = changed ? now : publishedAt;
-        snapshot = new PublishedView(node.self(), version, members, table.live(), figures);
     }
 }

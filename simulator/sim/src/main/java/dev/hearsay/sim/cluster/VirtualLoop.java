@@ -2,7 +2,6 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Node;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.runtime.Figures;
@@ -10,13 +9,11 @@ import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.node.runtime.ViewPublisher;
 import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.WireConfig;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -27,16 +24,13 @@ final class VirtualLoop implements NodeLoop {
     private final VirtualProcess process;
     private final NodeHost host;
     private final WatchedTable table;
-    private final DropCounters drops;
     private final PendingJoins joins = new PendingJoins();
+    private final ViewPublisher publisher;
     private final long packetsBefore;
     private final long bytesBefore;
     private final long receivedBefore;
     private final long bytesReceivedBefore;
     private WireConfig wire;
-    private List<Event> events = new ArrayList<>();
-    private @Nullable PublishedView snapshot;
-    private long figuresAt;
     private boolean stopped;
 
     VirtualLoop(VirtualProcess process, NodeHost host, WatchedTable table, DropCounters drops, WireConfig wire) {
@@ -44,7 +38,8 @@ final class VirtualLoop implements NodeLoop {
         this.process = process;
         this.host = host;
         this.table = table;
-        this.drops = drops;
+        this.publisher =
+                new ViewPublisher(table, joins, host::onEvents, () -> Figures.of(node.core(), drops, traffic()));
         this.wire = wire;
         this.packetsBefore = node.packetsSent();
         this.bytesBefore = node.bytesSent();
@@ -57,13 +52,13 @@ final class VirtualLoop implements NodeLoop {
     /** Takes an event that the node emits during a turn. */
     void emitted(Event event) {
         if (!host.onState(event)) {
-            events.add(event);
+            publisher.add(event);
         }
     }
 
     /** Discards the events of the node's start, which only say that it has joined itself. */
     void begun() {
-        events.clear();
+        publisher.discardEvents();
     }
 
     /** Ends a turn. */
@@ -134,18 +129,15 @@ final class VirtualLoop implements NodeLoop {
 
     @Override
     public void publish() {
-        publishSnapshot();
-        if (!events.isEmpty()) {
-            List<Event> said = events;
-            events = new ArrayList<>();
-            said.forEach(joins::on);
-            host.onEvents(said);
+        if (process.node().isUp()) {
+            publisher.renewView(process.node().core().self(), nanoTime());
         }
+        publisher.deliverEvents();
     }
 
     @Override
     public void say(Event event) {
-        events.add(event);
+        publisher.add(event);
         publish();
     }
 
@@ -172,7 +164,7 @@ final class VirtualLoop implements NodeLoop {
 
     @Override
     public PublishedView snapshot() {
-        return Objects.requireNonNull(snapshot, "the node has not begun");
+        return publisher.view();
     }
 
     @Override
@@ -183,22 +175,6 @@ final class VirtualLoop implements NodeLoop {
     @Override
     public void wire(UnaryOperator<WireConfig> change) {
         wire = NodeLoop.changed(wire, change);
-    }
-
-    private void publishSnapshot() {
-        long now = nanoTime();
-        PublishedView before = snapshot;
-        boolean changed = table.takeChanged() || before == null;
-        boolean due = before == null || now - figuresAt >= PublishedView.FIGURES_NANOS;
-        if (!process.node().isUp() || (!changed && !due)) {
-            return;
-        }
-        Node core = process.node().core();
-        List<Member> members = changed || before == null ? PublishedView.copy(table) : before.members();
-        long version = before == null ? 0 : before.version() + (changed ? 1 : 0);
-        Figures figures = due || before == null ? Figures.of(core, drops, traffic()) : before.figures();
-        figuresAt = due ? now : figuresAt;
-        snapshot = new PublishedView(core.self(), version, members, table.live(), figures);
     }
 
     /** Returns the traffic that the simulation counts. Other kinds are 0. */
