@@ -3,6 +3,7 @@ package dev.hearsay.gossipsub;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.EntryId;
 
 /** Identifies a message: a peer delivers and forwards one message for each id that it remembers. Immutable. */
 public final class MessageId implements Comparable<MessageId> {
@@ -32,18 +33,7 @@ public final class MessageId implements Comparable<MessageId> {
 
     @Override
     public int compareTo(MessageId other) {
-        return compare(bytes, other.bytes);
-    }
-
-    /** Orders by unsigned bytes. */
-    static int compare(Bytes left, Bytes right) {
-        int common = Math.min(left.length(), right.length());
-        for (int i = 0; i < common; i++) {
-            if (left.at(i) != right.at(i)) {
-                return Byte.compareUnsigned(left.at(i), right.at(i));
-            }
-        }
-        return Integer.compare(left.length(), right.length());
+        return EntryId.compare(bytes, other.bytes);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.hearsay.gossipsub;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.EntryId;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
@@ -68,7 +69,7 @@ public final class PeerId implements Comparable<PeerId> {
 
     @Override
     public int compareTo(PeerId other) {
-        return MessageId.compare(multihash, other.multihash);
+        return EntryId.compare(multihash, other.multihash);
     }
 
     @Override

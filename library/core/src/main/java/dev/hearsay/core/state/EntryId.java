@@ -53,7 +53,8 @@ public record EntryId(int kind, String collection, Bytes key, long owner) implem
         return new EntryId(kind, collection, key, -1);
     }
 
-    static int compare(Bytes left, Bytes right) {
+    /** Orders by unsigned bytes. */
+    public static int compare(Bytes left, Bytes right) {
         int common = Math.min(left.length(), right.length());
         for (int i = 0; i < common; i++) {
             int order = Integer.compare(left.at(i) & 0xFF, right.at(i) & 0xFF);

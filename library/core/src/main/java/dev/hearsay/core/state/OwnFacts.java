@@ -110,7 +110,9 @@ final class OwnFacts {
      * name. A deleted or expired fact needs an answer only if it hides one that this process publishes.
      */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
-        if (!isForeign(foreign) || !(foreign.holds(mutator.wallMillis()) || publishes(foreign.id().key()))) {
+        if (!isForeign(foreign)
+                || !(foreign.holds(mutator.wallMillis())
+                        || publishes(foreign.id().key()))) {
             return List.of();
         }
         List<Entry> entries = new ArrayList<>();

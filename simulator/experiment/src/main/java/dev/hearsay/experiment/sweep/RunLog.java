@@ -1,14 +1,13 @@
 package dev.hearsay.experiment.sweep;
 
 import dev.hearsay.experiment.report.StableJson;
+import dev.hearsay.node.file.FileLocks;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,7 +60,7 @@ final class RunLog implements AutoCloseable {
         try {
             channel = FileChannel.open(
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (lock(channel) == null) {
+            if (FileLocks.tryLock(channel, 0, Long.MAX_VALUE) == null) {
                 throw new SweepException(file + " is being written by another process: let it end, or stop it");
             }
             Content content = Files.size(file) == 0 ? new Content(List.of(), 0, false) : read(file, plan);
@@ -77,14 +76,6 @@ final class RunLog implements AutoCloseable {
             throw new SweepException("cannot write " + file + ": " + e);
         } finally {
             close(channel);
-        }
-    }
-
-    private static @Nullable FileLock lock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException e) {
-            return null;
         }
     }
 

@@ -15,8 +15,7 @@ final class Conditions {
     static final Set<Kind> OUTAGES = Set.of(Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK);
 
     /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
-    static final Duration IDLE_LINK =
-            MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
+    static final Duration IDLE_LINK = MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
 
     private Conditions() {}
 

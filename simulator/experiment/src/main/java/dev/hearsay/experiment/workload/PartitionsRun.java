@@ -345,7 +345,11 @@ final class PartitionsRun implements WorkloadRun {
     private void watch() {
         List<Worker> up = up();
         separations.watch(catalogsMayDiffer()
-                && up.stream().map(each -> each.partitions.map().version()).distinct().count() > 1);
+                && up.stream()
+                                .map(each -> each.partitions.map().version())
+                                .distinct()
+                                .count()
+                        > 1);
         if (running().isEmpty()) {
             lastShortage = stage.now();
         }

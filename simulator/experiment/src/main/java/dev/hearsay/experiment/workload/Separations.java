@@ -86,8 +86,8 @@ final class Separations {
         boolean hindersJoin = fault
                 && stage.instances().stream()
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
-        boolean lasts =
-                splitSince(now) && (fault || catalogsDiffer || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
+        boolean lasts = splitSince(now)
+                && (fault || catalogsDiffer || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
         if (begins || hindersJoin || joinIsStuckInQueue() || lasts) {
             Duration until = now.plus(RECONCILING).plus(fault && linkMayBeDead() ? DEAD_LINK : Duration.ZERO);
             splitUntil = splitSince(until) ? splitUntil : until;
