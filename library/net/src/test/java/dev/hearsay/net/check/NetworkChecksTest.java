@@ -14,6 +14,7 @@ import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.net.transport.Transport;
 import dev.hearsay.node.service.CheckRunner.Result;
+import dev.hearsay.node.text.HostPort;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -111,10 +112,10 @@ class NetworkChecksTest {
 
     @Test
     void a_url_may_have_an_underscore_or_an_ipv6_address_but_no_wrong_port() {
-        assertEquals(new Endpoint("my_app", 443), Endpoint.of(http("HTTPS://my_app/", false)));
-        assertEquals(new Endpoint("::1", 81), Endpoint.of(http("http://[::1]:81", false)));
+        assertEquals(new HostPort("my_app", 443), HttpAttempt.endpointOf(http("HTTPS://my_app/", false)));
+        assertEquals(new HostPort("::1", 81), HttpAttempt.endpointOf(http("http://[::1]:81", false)));
         for (String url : List.of("http://localhost:70000", "http://localhost:PORT/", "http://:80/")) {
-            assertThrows(IllegalArgumentException.class, () -> Endpoint.of(http(url, false)), url);
+            assertThrows(IllegalArgumentException.class, () -> HttpAttempt.endpointOf(http(url, false)), url);
         }
     }
 
