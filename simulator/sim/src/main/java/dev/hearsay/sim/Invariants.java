@@ -203,7 +203,7 @@ public final class Invariants {
 
     /**
      * Returns whether a member is at one end of a cut link, and all helpers that the other end picks may be unable to
-     * probe it.
+     * probe it. A helper may be unlisted until its own excuse ends, and a suspicion from that time runs as long again.
      */
     private boolean lacksHelpers(SimNode member) {
         List<Cut> cuts = engine.links().cuts();
@@ -213,7 +213,7 @@ public final class Invariants {
         }
         int others = excusedUntil.length - 2;
         long able = IntStream.range(0, excusedUntil.length)
-                .filter(node -> engine.now() > excusedUntil[node] && !severed.test(node))
+                .filter(node -> engine.now() - grace > excusedUntil[node] && !severed.test(node))
                 .filter(node -> engine.nodes().get(node).isUp()
                         && !engine.nodes().get(node).isLeaving())
                 .count();
