@@ -121,7 +121,15 @@ final class Separations {
         return running.stream()
                 .noneMatch(third -> stage.instances().stream()
                         .allMatch(other ->
-                                other.id() == third.id() || stage.connected(third.machine(), other.machine())));
+                                other.id() == third.id() || (stage.connected(third.machine(), other.machine()) && !listsFormerAddress(other, third))));
+    }
+
+    /** A suspect at its old address keeps its name from a new process until the verdict. */
+    private static boolean listsFormerAddress(Instance viewer, Instance other) {
+        return viewer.cluster()
+                .member(other.name())
+                .filter(member -> !member.address().equals(other.cluster().self().address()))
+                .isPresent();
     }
 
     /** The side that loses must run {@code onRelease}, and must hear from the other over a link that works. */
@@ -140,7 +148,6 @@ final class Separations {
                         > all.size());
     }
 
-    /** A suspect at its old address keeps its name from a new process until the verdict. */
     private boolean allListEachOther() {
         List<Instance> all = stage.instances();
         return all.stream()
@@ -148,9 +155,7 @@ final class Separations {
                         .allMatch(other -> viewer.cluster()
                                 .member(other.name())
                                 .filter(Separations::answers)
-                                .filter(member -> member.address()
-                                        .equals(other.cluster().self().address()))
-                                .isPresent()));
+                                .isPresent() && !listsFormerAddress(viewer, other)));
     }
 
     private static boolean answers(ClusterMember member) {
