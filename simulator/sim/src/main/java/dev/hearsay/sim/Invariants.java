@@ -227,6 +227,11 @@ public final class Invariants {
 
     private void checkTakenBack(Verdict verdict) {
         SimNode subject = verdict.subject;
+        if (verdict.observer.isUp() && engine.now() <= excusedUntil[verdict.observer.index()]) {
+            // An observer that is paused or blocked can take nothing back.
+            verdicts.add(new Verdict(engine.now() + grace, verdict.observer, subject, verdict.verdict));
+            return;
+        }
         boolean excused = !subject.isUp()
                 || engine.now() <= excusedUntil[subject.index()]
                 || engine.now() <= distrustedUntil[verdict.observer.index()]
