@@ -52,6 +52,9 @@ final class PartitionsRun implements WorkloadRun {
     /** News of a member or its service has reached everybody by then. */
     private static final Duration NEWS = Duration.ofSeconds(5);
 
+    /** An owner without a handover is named by then, counted from when the map has it. */
+    private static final Duration WARNING = Duration.ofSeconds(25);
+
     private static final Duration WATCH = Duration.ofMillis(500);
 
     private static final long EXECUTOR_MILLIS = 20;
@@ -91,6 +94,8 @@ final class PartitionsRun implements WorkloadRun {
         @Nullable Duration endedAt;
 
         Duration mapAgreedAt = stage.now();
+        Duration mapChangedAt = stage.now();
+        long mapVersion;
 
         Worker(Instance instance) {
             Partitions.Builder builder = Partitions.of(instance.cluster())
@@ -389,6 +394,10 @@ final class PartitionsRun implements WorkloadRun {
     private void checkMap(Worker worker) {
         Instance instance = worker.instance;
         PartitionMap map = worker.partitions.map();
+        if (map.version() != worker.mapVersion) {
+            worker.mapVersion = map.version();
+            worker.mapChangedAt = stage.now();
+        }
         List<ClusterMember> members = new ArrayList<>(instance.cluster().members());
         members.removeIf(member -> member.tags().containsKey("hearsay-closed/default"));
         if (settings.service()) {
@@ -443,7 +452,7 @@ final class PartitionsRun implements WorkloadRun {
         boolean right = idle.isEmpty()
                 ? warnings.isEmpty()
                 : warnings.stream().anyMatch(warning -> warning.contains(": " + idle.get(0) + "."));
-        if (!right) {
+        if (!right && (idle.isEmpty() || stage.now().minus(worker.mapChangedAt).compareTo(WARNING) > 0)) {
             throw stage.violation(
                     worker.instance,
                     "its warnings are wrong\nowners without a handover: " + idle + ", but " + warnings);
