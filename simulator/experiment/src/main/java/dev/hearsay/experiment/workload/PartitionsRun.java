@@ -75,6 +75,7 @@ final class PartitionsRun implements WorkloadRun {
 
     private final Map<Integer, Release> latest = new TreeMap<>();
     private final Set<InetSocketAddress> addresses = new LinkedHashSet<>();
+    private final BitSet leftOver = new BitSet();
     private final BitSet handled = new BitSet();
     private final BitSet completed = new BitSet();
     private long states;
@@ -197,7 +198,7 @@ final class PartitionsRun implements WorkloadRun {
             throw stage.violation(worker.instance, "it got a state of " + bytes.length + " bytes");
         }
         Release release = latest.remove(partition);
-        if (release != null && release.state() != state && !mayBeLost(release)) {
+        if (release != null && release.state() != state && !leftOver.get(partition) && !mayBeLost(release)) {
             throw stage.violation(
                     worker.instance,
                     "it acquired partition " + partition + (state == 0 ? " without state" : " with an old state") + "\n"
@@ -218,20 +219,24 @@ final class PartitionsRun implements WorkloadRun {
         List<Worker> holders = holders(partition);
         // A leaver whose executor is stuck gives up on its calls of onRelease.
         if (holders.size() > 1
+                && !leftOverFromSplit(partition, holders.get(0))
                 && !separations.reconcilingSince(stage.now())
-                && holders.stream().noneMatch(this::timedOut)
-                && !leftOverFromSplit(partition, holders.get(0))) {
+                && holders.stream().noneMatch(this::timedOut)) {
             throw stage.violation(null, "partition " + partition + " has two holders\n" + names(holders));
         }
     }
 
-    /** The owner settles which of two holders stays, and an owner without a handover cannot. */
+    /** The owner settles which of two holders stays. An owner without a handover leaves that to the next one. */
     private boolean leftOverFromSplit(int partition, Worker holder) {
-        return misconfigured()
+        boolean stuck = misconfigured()
                 && separations.splitSince(Duration.ZERO)
                 && stage.instances().stream()
                         .anyMatch(each ->
                                 isBystander(each) && holder.partitions.map().owns(each.name(), partition));
+        if (stuck) {
+            leftOver.set(partition);
+        }
+        return leftOver.get(partition);
     }
 
     private boolean mayBeLost(Release release) {
@@ -362,20 +367,21 @@ final class PartitionsRun implements WorkloadRun {
             lastVerdictDue = stage.now();
         }
         up.forEach(this::checkMap);
-        BitSet once = new BitSet();
-        for (Worker worker : up) {
-            BitSet twice = (BitSet) worker.held.clone();
-            twice.and(once);
-            twice.stream().findFirst().ifPresent(this::checkOneHolder);
-            once.or(worker.held);
-        }
         Duration quiet = stage.now().minus(SETTLING).minus(transfer);
         boolean settled = !quiet.isNegative()
                 && lastVerdictDue.compareTo(quiet) < 0
                 && !separations.splitSince(quiet)
                 && !stage.disturbedSince(quiet, this::unsettles);
         if (settled) {
+            leftOver.clear();
             checkSettled();
+        }
+        BitSet once = new BitSet();
+        for (Worker worker : up) {
+            BitSet twice = (BitSet) worker.held.clone();
+            twice.and(once);
+            twice.stream().forEach(this::checkOneHolder);
+            once.or(worker.held);
         }
         if (stage.working() || !settled) {
             stage.after(WATCH, this::watch);
