@@ -15,6 +15,7 @@ final class FutureStamps {
     /** How many versions that gave way are remembered. Beyond that, the oldest is forgotten. */
     private static final int MAX_REMEMBERED = 1 << 16;
 
+    private final StateTable table;
     private final HybridClock clock;
     private final long skewMillis;
     private final OtherClocks others;
@@ -23,6 +24,7 @@ final class FutureStamps {
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
     FutureStamps(StateContext context, OtherClocks others) {
+        this.table = context.table();
         this.clock = context.clock();
         this.skewMillis = context.config().skewNanos() / 1_000_000;
         this.others = others;
@@ -46,7 +48,21 @@ final class FutureStamps {
 
     /** Returns whether {@code known} gives way to {@code entry}, although that has a lesser stamp. */
     boolean yields(Entry known, Entry entry, long now) {
-        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt())) && canGoNow(known, now);
+        return canGoNow(known, now)
+                && (isAfterSetBack(entry) || (known.writer() != entry.writer() && isOfRunningProcess(entry)));
+    }
+
+    private boolean isAfterSetBack(Entry entry) {
+        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()));
+    }
+
+    /** Returns whether this names a member's process that has stated a fact since. Its facts count only with this entry. */
+    private boolean isOfRunningProcess(Entry entry) {
+        EntryId id = entry.id();
+        return id.kind() == StateKind.FACT
+                && id.key().length() == 0
+                && Views.collection(table.entries(), id.kind(), id.collection()).stream()
+                        .anyMatch(fact -> fact.writer() == entry.writer() && isAfterSetBack(fact));
     }
 
     /** Remembers {@code before} if it was replaced by a lesser stamp. */

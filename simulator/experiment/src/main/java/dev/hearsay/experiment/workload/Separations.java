@@ -120,15 +120,17 @@ final class Separations {
                 .toList();
         return running.stream()
                 .noneMatch(third -> stage.instances().stream()
-                        .allMatch(other ->
-                                other.id() == third.id() || (stage.connected(third.machine(), other.machine()) && !listsFormerAddress(other, third))));
+                        .allMatch(other -> other.id() == third.id()
+                                || (stage.connected(third.machine(), other.machine())
+                                        && !listsFormerAddress(other, third))));
     }
 
     /** A suspect at its old address keeps its name from a new process until the verdict. */
     private static boolean listsFormerAddress(Instance viewer, Instance other) {
         return viewer.cluster()
                 .member(other.name())
-                .filter(member -> !member.address().equals(other.cluster().self().address()))
+                .filter(member ->
+                        !member.address().equals(other.cluster().self().address()))
                 .isPresent();
     }
 
@@ -153,9 +155,10 @@ final class Separations {
         return all.stream()
                 .allMatch(viewer -> all.stream()
                         .allMatch(other -> viewer.cluster()
-                                .member(other.name())
-                                .filter(Separations::answers)
-                                .isPresent() && !listsFormerAddress(viewer, other)));
+                                        .member(other.name())
+                                        .filter(Separations::answers)
+                                        .isPresent()
+                                && !listsFormerAddress(viewer, other)));
     }
 
     private static boolean answers(ClusterMember member) {
