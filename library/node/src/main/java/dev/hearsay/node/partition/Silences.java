@@ -3,10 +3,12 @@ package dev.hearsay.node.partition;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,7 @@ final class Silences {
     private final Runnable onEnd;
     private final Prng random;
     private long nextReconnect;
+    private @Nullable Runnable cancelWatch;
 
     /** Only members that the list shows as failed. */
     private final Map<String, Silence> silences = new TreeMap<>();
@@ -96,12 +99,35 @@ final class Silences {
     private void reconnect(String name) {
         Member member = host.loop().member(name);
         long now = host.loop().nanoTime();
-        if (member != null
-                && now - nextReconnect >= 0
-                && random.below(Math.max(1, host.loop().snapshot().live())) < RECONNECTORS) {
+        if (member != null && now - nextReconnect >= 0 && drawReconnector()) {
             nextReconnect = now + CHECK_NANOS / 2;
             host.loop().join(member.address(), true, outcome -> {});
         }
+    }
+
+    private boolean drawReconnector() {
+        return random.below(Math.max(1, host.loop().snapshot().live())) < RECONNECTORS;
+    }
+
+    /**
+     * Reconnects to members that stay suspect. This node may be the one that is cut off, and only the members that run the
+     * handover look for it. Any other member can tell it of its verdict in time.
+     */
+    private void watchSuspects(long delayNanos) {
+        cancelWatch = suspects().isEmpty() ? null : host.loop().schedule(this::reconnectToSuspects, delayNanos);
+    }
+
+    private void reconnectToSuspects() {
+        suspects().stream()
+                .filter(suspect -> drawReconnector())
+                .forEach(suspect -> host.loop().join(suspect.address(), true, outcome -> {}));
+        watchSuspects(CHECK_NANOS);
+    }
+
+    private List<Member> suspects() {
+        return host.loop().snapshot().members().stream()
+                .filter(member -> member.state() == MemberState.SUSPECT)
+                .toList();
     }
 
     private boolean awaits(String member, Silence silence) {
@@ -117,6 +143,9 @@ final class Silences {
 
     /** Forgets those that are back, have left or are unknown. Returns whether one of them was awaited. */
     boolean follow() {
+        if (cancelWatch == null && !settings.failoverDelay().isZero()) {
+            watchSuspects(2 * CHECK_NANOS);
+        }
         int before = awaited().size();
         silences.keySet().removeIf(member -> !host.failed(member));
         return awaited().size() != before;
@@ -124,6 +153,9 @@ final class Silences {
 
     void clear() {
         silences.clear();
+        if (cancelWatch != null) {
+            cancelWatch.run();
+        }
     }
 
     List<String> awaited() {
