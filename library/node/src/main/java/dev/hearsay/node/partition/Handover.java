@@ -236,7 +236,9 @@ final class Handover {
             if (holdings.item(partition).lineage().equals(wanted.lineage())
                     && !map.owns(host.name(), partition)
                     && !overtaken) {
-                return holdings.give(partition, from).thenApply(Transfers::grant);
+                boolean again = holdings.given(partition);
+                CompletableFuture<byte[]> reply = holdings.give(partition, from).thenApply(Transfers::grant);
+                return again ? reply.thenCompose(transfers::inTurn) : reply;
             }
         }
         return CompletableFuture.completedFuture(new byte[0]);

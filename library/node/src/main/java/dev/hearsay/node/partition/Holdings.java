@@ -159,6 +159,11 @@ final class Holdings {
         return release(partition);
     }
 
+    boolean given(int partition) {
+        Holding holding = holdings.get(partition);
+        return holding != null && holding.taker != null;
+    }
+
     boolean givenToOther(int partition, String member) {
         Holding holding = holdings.get(partition);
         return holding != null && holding.taker != null && !holding.taker.equals(member);

@@ -82,7 +82,9 @@ final class Routes {
             if (known != null && !absent(cause)) {
                 detours.remove(member, known);
             }
-            return cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException
+            // The next round's inventory finds a way. Each try with a take would have the state sent once more.
+            return !name.startsWith(TAKE)
+                            && (cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException)
                     ? detour(member, name, payload, cause, 0)
                     : CompletableFuture.failedFuture(cause);
         });

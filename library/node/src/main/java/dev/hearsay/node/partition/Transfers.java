@@ -1,6 +1,8 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.LinkCount;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -8,12 +10,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The states that this node has asked for, until it acquires their partitions or stops owning them. A transfer outlives
  * its {@link Round}, so a change of the map does not make a slow one begin again. Runs on the loop, and completes there.
  */
 final class Transfers {
+    /** How often a repeated reply looks for its turn. A guess. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** It gets one look for so many bytes, and then goes anyway: the application may keep the links busy. A guess. */
+    private static final int BYTES_PER_LOOK = 1000;
+
     private final Host host;
     private final String handover;
     private final Routes routes;
@@ -38,6 +47,24 @@ final class Transfers {
     /** Returns the reply to a take: a byte 1 and the state. An empty reply is a refusal. */
     static byte[] grant(byte[] state) {
         return Texts.tagged(1, state);
+    }
+
+    /**
+     * Completes with a reply that is sent again, once nothing waits for this node's links. Several large states at once can
+     * fill a slow uplink for so long that each of their links looks dead, and they would fail together each time.
+     */
+    CompletableFuture<byte[]> inTurn(byte[] reply) {
+        CompletableFuture<byte[]> turn = new CompletableFuture<>();
+        awaitTurn(() -> turn.complete(reply), reply.length / BYTES_PER_LOOK);
+        return turn;
+    }
+
+    private void awaitTurn(Runnable send, int looks) {
+        if (looks == 0 || host.context().links().counters.get(LinkCount.LINK_BYTES_QUEUED) < Frame.PIECE_BYTES) {
+            send.run();
+        } else {
+            host.loop().schedule(() -> awaitTurn(send, looks - 1), TURN_NANOS);
+        }
     }
 
     /** Has a member release a partition, and completes with the state. */
