@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * So it does after a silence. If a suspect has restarted at another address, the new process is asked.
  *
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
- * behind fetches the rest by itself, and the node waits while that makes progress.
+ * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
+ * does not fetch, is offered the rest too: the members that confirmed those may be leaving as well.
  */
 final class Handoff {
     /** How long the handoff goes on without progress: as long as a stream may be silent by default. */
@@ -188,9 +189,14 @@ final class Handoff {
         if (step != Step.COMPARING) {
             return;
         }
-        whole = missing != null || count > table.size();
+        whole = missing != null || count > table.size() || now - progressAt >= PATIENCE_NANOS / 2;
         lacking.clear();
         lacking.addAll(missing == null ? unreplicated.entries() : missing);
+        if (missing == null && whole) {
+            table.entries().values().stream()
+                    .filter(entry -> !unreplicated.entries().contains(entry))
+                    .forEach(lacking::add);
+        }
         if (whole || !lacking.isEmpty()) {
             offer(out);
         } else {

@@ -118,6 +118,20 @@ class StateHandoffTest {
         assertEquals(8000, map(clusters, 2).size());
     }
 
+    @SimulatedTest(nodes = 3, seeds = 2)
+    void an_heir_that_cannot_fetch_is_given_everything(SimulatedClusters clusters) {
+        clusters.await(clusters.cluster(1).join("n0"), MINUTE);
+        write(clusters, 0, 20_000);
+        stop(clusters, 0, clusters.cluster(0).leave());
+        Simulation sim = clusters.simulation();
+        sim.cuts().packets(List.of(sim.node(1)), List.of(sim.node(2)));
+
+        clusters.await(clusters.cluster(2).join("n1"), MINUTE);
+        stop(clusters, 1, clusters.cluster(1).leave());
+
+        assertEquals(20_000, map(clusters, 2).size());
+    }
+
     @SimulatedTest(nodes = 3, seeds = 3)
     void a_member_that_is_cut_off_leaves_in_time_and_tells_what_it_takes_with_it(SimulatedClusters clusters) {
         List<Event> told = handoffs(clusters);
