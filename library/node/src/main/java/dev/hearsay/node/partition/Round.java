@@ -41,6 +41,9 @@ final class Round {
     /** After this time the round ends, and the next one goes on with its transfers and retries what has failed. */
     private static final long TRANSFER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A verdict on a member that runs takes longer than this with every preset. */
+    private static final long SLOW_SURVEY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final Host host;
     private final PartitionMap map;
     private final Holdings holdings;
@@ -99,7 +102,30 @@ final class Round {
         if (wanted.isEmpty() || scope == Scope.NONE) {
             return CompletableFuture.completedFuture(null);
         }
-        return survey(new Inventory(map, wanted), new TreeSet<>()).thenCompose(done -> acquireAll(wanted));
+        long began = host.loop().nanoTime();
+        Inventory inventory = new Inventory(map, wanted);
+        return survey(inventory, new TreeSet<>())
+                .thenCompose(done -> confirm(inventory, began))
+                .thenCompose(done -> acquireAll(wanted));
+    }
+
+    /**
+     * Repeats a slow survey that has found no holder. This node may have counted as failed meanwhile, and the partition
+     * may have moved from a peer that had yet to answer to one that already had.
+     */
+    private CompletableFuture<Void> confirm(Inventory wanted, long began) {
+        if (host.loop().nanoTime() - began < SLOW_SURVEY_NANOS
+                || wanted.items().stream().allMatch(item -> found(item.partition()))) {
+            return CompletableFuture.completedFuture(null);
+        }
+        copies.clear();
+        unasked.clear();
+        return survey(wanted, new TreeSet<>());
+    }
+
+    private boolean found(int partition) {
+        return copies(partition).stream()
+                .anyMatch(copy -> copy.item().active() || transfers.begun(copy.member(), copy.item()));
     }
 
     /** Asks all peers, and then those that their replies have added. */
@@ -185,8 +211,7 @@ final class Round {
                 return CompletableFuture.failedFuture(Peers.otherMap(copy.member()));
             }
         }
-        boolean found = copies(partition).stream()
-                .anyMatch(copy -> copy.item().active() || transfers.begun(copy.member(), copy.item()));
+        boolean found = found(partition);
         if (!found && scope != Scope.ALL) {
             return CompletableFuture.completedFuture(null);
         }
