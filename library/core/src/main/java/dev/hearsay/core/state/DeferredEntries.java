@@ -69,7 +69,9 @@ final class DeferredEntries {
         if (later == null || !later.entry.supersedes(version)) {
             return false;
         }
-        if (version.stamp() > HybridClock.at(context.clock().wallMillis(now) + SYNCHRONIZED_MILLIS)
+        // Once the table has a new version, a greater one may have overwritten that.
+        if (context.table().find(version.id()) == null
+                && version.stamp() > HybridClock.at(context.clock().wallMillis(now) + SYNCHRONIZED_MILLIS)
                 && version.stamp() <= future.latest(since)) {
             earlyStamps.merge(version.id(), version.stamp(), Math::max);
         }
