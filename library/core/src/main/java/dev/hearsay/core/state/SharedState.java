@@ -126,7 +126,6 @@ public final class SharedState {
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         int refused = 0;
-        deferred.begin(own, now);
         for (Entry entry : entries) {
             boolean unshared = own.contains(entry.writer()) && entry.time() > inStep;
             Outcome outcome = deferred.waits(entry, unshared, now) ? Outcome.KNOWN : merging.restore(entry, now, out);
@@ -208,7 +207,7 @@ public final class SharedState {
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        Outcome outcome = deferred.replaces(entry, now) ? Outcome.KNOWN : merging.merge(entry, now, out);
+        Outcome outcome = deferred.replaces(entry) ? Outcome.KNOWN : merging.merge(entry, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
