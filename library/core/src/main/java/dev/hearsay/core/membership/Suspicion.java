@@ -181,6 +181,11 @@ final class Suspicion {
         return look;
     }
 
+    /** Allows another {@link #lastLook}, because this node has been away since. */
+    void repeatLastLook() {
+        lookedAgain = false;
+    }
+
     /** Returns true on the first call only, so that the member gets one reminder. */
     boolean reminderDue() {
         boolean due = !reminded;

@@ -350,6 +350,7 @@ public final class Suspicions {
                 remind(member, suspicion, now, out);
             }
         } else if (health.away(suspicion.deadline(), now, out)) {
+            suspicion.repeatLastLook();
             suspicion.notBefore(now + config.protocolPeriodNanos());
             schedule(timer.node(), suspicion, now, out);
         } else if (now >= suspicion.deadline() && suspicion.lastLook()) {
