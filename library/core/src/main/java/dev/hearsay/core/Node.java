@@ -122,7 +122,7 @@ public final class Node {
         boolean places = delegate.serf() && delegate.serfConfig().coordinates();
         coordinates = new Coordinates(places, counters, new Prng(Prng.mix(seed + 1)));
         StateConfig shared = delegate.serf() ? delegate.stateConfig() : StateConfig.OFF;
-        state = new SharedState(context.with(new Prng(Prng.mix(seed + 3))), shared);
+        state = new SharedState(context.with(new Prng(Prng.mix(seed + 3))), shared, membership);
         ProbePayloads payloads = new ProbePayloads(context, coordinates, state::sum);
         responder = new PingResponder(context, membership, gossip, answers, payloads, new Prng(~seed).nextInt());
         heartbeats = new Heartbeats(context.with(new Prng(~seed + 3)), membership, gossip);
@@ -390,7 +390,7 @@ public final class Node {
 
     /** See {@link SharedState#handOff}. */
     public void handOffState(long limitNanos, long now, Outbox out) {
-        state.handOff(membership, limitNanos, now, out);
+        state.handOff(limitNanos, now, out);
     }
 
     /** Returns this node's shared state. */

@@ -263,9 +263,9 @@ public final class Membership {
         }
     }
 
-    /** Returns the process that waits at another address for the name of a suspect; null if there is none. */
+    /** Returns the process that waits at another address for a member's name; null if there is none. */
     public @Nullable Member successor(Member member, long now) {
-        Message.Alive claimant = member.claimed() == MemberState.SUSPECT ? conflicts.find(member.name(), now) : null;
+        Message.Alive claimant = conflicts.find(member.name(), now);
         return claimant == null ? null : new Member(claim(claimant), false, now);
     }
 

@@ -4,7 +4,9 @@ import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Holds back stored entries that are stamped ahead of the clock, until the clock has caught up with them.
@@ -20,11 +22,22 @@ final class DeferredEntries {
      */
     private record Waiting(Entry entry, boolean own) {}
 
+    /** How far synchronized clocks may differ. A guess. */
+    private static final long SYNCHRONIZED_MILLIS = 250;
+
     private final StateContext context;
     private final FutureStamps future;
     private final UnreplicatedWrites unreplicated;
     private final EntryReceiver receiver;
     private final Map<EntryId, Waiting> waiting = new TreeMap<>();
+    private final Set<Long> predecessors = new TreeSet<>();
+
+    /**
+     * For ids that wait, the greatest stamp that arrived before its time. Members had taken stamps of the wrong clock, up to
+     * the allowed skew, so such a version may be older than this process.
+     */
+    private final Map<EntryId, Long> earlyStamps = new TreeMap<>();
+
     private long since;
 
     DeferredEntries(
@@ -35,9 +48,14 @@ final class DeferredEntries {
         this.receiver = receiver;
     }
 
+    /** Notes when this process restores its store, and the replica numbers of those before it. */
+    void begin(Set<Long> own, long now) {
+        predecessors.addAll(own);
+        since = now;
+    }
+
     /** Defers an entry if it is ahead of the clock, and returns whether it did. */
     boolean waits(Entry entry, boolean own, long now) {
-        since = now;
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
             waiting.put(entry.id(), new Waiting(entry, own));
@@ -46,9 +64,18 @@ final class DeferredEntries {
     }
 
     /** Returns whether a waiting entry has deleted or overwritten this version, which therefore must not come back meanwhile. */
-    boolean replaces(Entry version) {
+    boolean replaces(Entry version, long now) {
         Waiting later = waiting.isEmpty() ? null : waiting.get(version.id());
-        return later != null && later.entry.supersedes(version) && !isNew(version);
+        if (later == null || !later.entry.supersedes(version) || future.isAhead(version, now)) {
+            return false;
+        }
+        // Once the table has a new version, a greater one may have overwritten that.
+        if (context.table().find(version.id()) == null
+                && version.stamp() > HybridClock.at(context.clock().wallMillis(now) + SYNCHRONIZED_MILLIS)
+                && version.stamp() <= future.latest(since)) {
+            earlyStamps.merge(version.id(), version.stamp(), Math::max);
+        }
+        return !isNew(version);
     }
 
     /** Returns the deferred entries. */
@@ -68,6 +95,7 @@ final class DeferredEntries {
             waiting.remove(each.entry.id());
             Entry known = table.find(each.entry.id());
             Entry newer = known != null && each.entry.supersedes(known) && isNew(known) ? known : null;
+            earlyStamps.remove(each.entry.id());
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);
             if (newer != null) {
                 receiver.receive(null, newer.again(each.entry.time() + 1, newer.writer()), 0, now, out);
@@ -80,6 +108,8 @@ final class DeferredEntries {
     /** Returns whether the entry was written since this process began. */
     private boolean isNew(Entry known) {
         return known.writer() == context.replica()
-                || known.stamp() > HybridClock.at(context.clock().wallMillis(since));
+                || (!predecessors.contains(known.writer())
+                        && known.stamp() > earlyStamps.getOrDefault(known.id(), 0L)
+                        && known.stamp() > HybridClock.at(context.clock().wallMillis(since)));
     }
 }

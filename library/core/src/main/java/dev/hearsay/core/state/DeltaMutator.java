@@ -71,6 +71,10 @@ final class DeltaMutator {
         EntryId id = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, context.replica());
         Entry known = context.table().find(id);
         PnCount before = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY);
+        if (known != null && !known.permanent() && add.ttlMillis() == 0) {
+            // An expiry may have reset the sums. They must not fall below those of an earlier permanent version.
+            before = before.raisedTo(known.time());
+        }
         return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
     }
 

@@ -139,6 +139,11 @@ public record Entry(
         return !deleted && (expires == 0 || wallMillis < expires);
     }
 
+    /** Returns whether this is a value that never expires. */
+    boolean permanent() {
+        return !deleted && expires == 0;
+    }
+
     /** Returns the stamp from which this is deleted or expired; {@link Long#MAX_VALUE} if it never expires. */
     long over() {
         if (deleted) {

@@ -4,13 +4,12 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.Membership;
+import dev.hearsay.core.membership.MemberState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
  * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
  * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
- * So it does after a silence. If a suspect has restarted at another address, the new process is asked.
+ * So it does after a silence. If a silent member has restarted at another address, the new process is asked.
  *
  * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
  * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
@@ -62,7 +61,6 @@ final class Handoff {
 
     private List<Entry> offered = List.of();
     private Step step = Step.STAYING;
-    private @Nullable Membership membership;
     private @Nullable Member heir;
     private long stream;
 
@@ -110,7 +108,7 @@ final class Handoff {
      * Begins the handoff, or shortens the limit of the one under way. {@link Event.StateHandedOff} follows within the
      * limit.
      */
-    void begin(Membership members, long limit, long now, Outbox out) {
+    void begin(long limit, long now, Outbox out) {
         if (underWay()) {
             limitNanos = Math.min(limitNanos - (now - begunAt), limit);
             begunAt = now;
@@ -119,7 +117,6 @@ final class Handoff {
         begunAt = now;
         progressAt = now;
         limitNanos = limit;
-        membership = members;
         unfit.clear();
         tried.clear();
         compare(now, out);
@@ -167,12 +164,11 @@ final class Handoff {
         }
         step = Step.COMPARING;
         asked = true;
-        Member successor = Objects.requireNonNull(membership).successor(next, now);
-        heir = successor == null ? next : successor;
+        heir = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
         stream = 0;
         comparedAt = now;
         // This node ignores the packets of a process that it does not list.
-        exchange.inspect(heir, overStream || successor != null, this::onCompared, now, out);
+        exchange.inspect(heir, overStream || !heir.equals(next), this::onCompared, now, out);
     }
 
     private @Nullable Member pickHeir() {

@@ -27,6 +27,8 @@ final class Offers {
     /** The members that were offered the writes from before a join; empty once one has taken them. */
     private final Set<String> tried = new HashSet<>();
 
+    private long joinedAt;
+
     Offers(Sending sending, Merging merging, Partners partners, UnreplicatedWrites unreplicated) {
         this.partners = partners;
         this.unreplicated = unreplicated;
@@ -50,7 +52,8 @@ final class Offers {
     }
 
     /** Offers what only this node has to the seed of a join, or to another member if the seed takes no part. */
-    void onJoined(@Nullable Member seed, Outbox out) {
+    void onJoined(@Nullable Member seed, long now, Outbox out) {
+        joinedAt = now;
         if (stream == 0) {
             tried.clear();
             offerOwn(seed, out);
@@ -62,8 +65,9 @@ final class Offers {
         Member to = due && preferred == null ? partners.pickExcept(tried) : preferred;
         if (due && to != null) {
             tried.add(to.name());
+            Address address = (preferred == null ? partners.latestProcess(to, joinedAt) : to).address();
             // The newest first: the others may have older ones from an earlier process, and one chunk may not hold all.
-            offer(to.address(), unreplicated.entries().descendingSet(), false, out);
+            offer(address, unreplicated.entries().descendingSet(), false, out);
         } else {
             tried.clear();
         }

@@ -5,6 +5,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Peers.Ability;
@@ -26,6 +27,7 @@ final class Partners {
     private final String self;
     private final SummedTable table;
     private final Peers peers;
+    private final @Nullable Membership membership;
     private final Prng random;
     private final long bytesPerSecond;
 
@@ -38,7 +40,8 @@ final class Partners {
     private long circleSum;
     private int circleLive;
 
-    Partners(NodeContext node, long bytesPerSecond) {
+    Partners(NodeContext node, @Nullable Membership membership, long bytesPerSecond) {
+        this.membership = membership;
         this.self = node.name();
         this.table = node.table();
         this.peers = node.peers();
@@ -120,6 +123,12 @@ final class Partners {
     @Nullable Member at(Address address) {
         Member known = table.find(address);
         return known != null && known.claimed() != MemberState.LEFT && takesPart(known) ? known : null;
+    }
+
+    /** Returns the process that waits at another address for this member's name, if it takes part; otherwise the member. */
+    Member latestProcess(Member member, long now) {
+        Member successor = membership == null ? null : membership.successor(member, now);
+        return successor != null && takesPart(successor) ? successor : member;
     }
 
     /** Returns the budget for answers to that member. */

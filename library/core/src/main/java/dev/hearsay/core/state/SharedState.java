@@ -53,13 +53,18 @@ public final class SharedState {
      *     number
      */
     public SharedState(NodeContext node, StateConfig config) {
+        this(node, config, null);
+    }
+
+    /** Creates the components of a node whose membership knows of processes that wait for the names of members. */
+    public SharedState(NodeContext node, StateConfig config, @Nullable Membership membership) {
         this.replica = node.random().nextLong() | 1;
         this.table = new StateTable(replica);
         this.self = node.name();
         this.config = config;
         this.counters = node.counters();
         context = new StateContext(config, replica, table, clock, counters);
-        partners = new Partners(node, config.peerBytesPerSecond());
+        partners = new Partners(node, membership, config.peerBytesPerSecond());
         clocks = new OtherClocks(context, partners::count);
         future = new FutureStamps(context, clocks);
         merging = new Merging(context, quarantine, future);
@@ -126,6 +131,7 @@ public final class SharedState {
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         int refused = 0;
+        deferred.begin(own, now);
         for (Entry entry : entries) {
             boolean unshared = own.contains(entry.writer()) && entry.time() > inStep;
             Outcome outcome = deferred.waits(entry, unshared, now) ? Outcome.KNOWN : merging.restore(entry, now, out);
@@ -207,7 +213,9 @@ public final class SharedState {
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : arrived.sharingId(before);
-        Outcome outcome = deferred.replaces(entry) ? Outcome.KNOWN : merging.merge(entry, now, out);
+        // The fact of an earlier process needs an answer, or the others go on believing it.
+        boolean replaced = deferred.replaces(entry, now) && !ownFacts.isForeign(entry);
+        Outcome outcome = replaced ? Outcome.KNOWN : merging.merge(entry, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
@@ -239,7 +247,7 @@ public final class SharedState {
 
     private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
         unreplicated.replaced(before);
-        if (future.isBack(entry) || isOwnPredecessor(entry, before)) {
+        if (future.isBack(entry) || isOwnPredecessor(entry, before) || PnCount.losesCounts(entry, before)) {
             restamping.stand(before, entry, now, out);
             return;
         }
@@ -288,7 +296,7 @@ public final class SharedState {
         if (member != null) {
             exchange.compareWith(member, now, out);
         }
-        offers.onJoined(member, out);
+        offers.onJoined(member, now, out);
     }
 
     /** Compares with that member until this node has all its entries. {@link Event.StateCompared} follows. */
@@ -303,11 +311,10 @@ public final class SharedState {
     /**
      * Gives this node's entries to a member that stays, before a leave. {@link Event.StateHandedOff} follows.
      *
-     * @param membership knows of processes that have replaced members, and are not listed yet
      * @param limitNanos how long that may take, even if it makes progress
      */
-    public void handOff(Membership membership, long limitNanos, long now, Outbox out) {
-        handoff.begin(membership, limitNanos, now, out);
+    public void handOff(long limitNanos, long now, Outbox out) {
+        handoff.begin(limitNanos, now, out);
     }
 
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
