@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,7 @@ public final class Directory {
     private final Supplier<NavigableMap<EntryId, Entry>> entries;
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
     private final LogLimit refusalLines = new LogLimit();
+    private final LongAccumulator latestRead = new LongAccumulator(Math::max, 0);
     private boolean retrying;
     private long lastSession;
 
@@ -89,7 +91,9 @@ public final class Directory {
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
     @Nullable Bytes subscription(String member, String topic) {
-        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), loop.wallMillis());
+        long wallMillis = loop.wallMillis();
+        latestRead.accumulate(wallMillis);
+        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), wallMillis);
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null
                         && live(member)
@@ -98,6 +102,11 @@ public final class Directory {
                                 .isPresent()
                 ? value
                 : null;
+    }
+
+    /** Returns, once, whether the clock was set back since a subscription was read, which may have looked expired. */
+    boolean wasReadAhead() {
+        return latestRead.get() > loop.wallMillis() && latestRead.getThenReset() > 0;
     }
 
     /** Returns a number that rises with the time of day, and differs between processes. */

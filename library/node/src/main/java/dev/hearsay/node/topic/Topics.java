@@ -251,14 +251,16 @@ public final class Topics implements Links.Receiver {
     private void scheduleSweep() {
         if (!sweeping && !topics.isEmpty()) {
             sweeping = true;
-            context.loop()
-                    .schedule(
-                            () -> {
-                                sweeping = false;
-                                topics.values().forEach(LocalTopic::sweep);
-                                scheduleSweep();
-                            },
-                            SWEEP_NANOS);
+            context.loop().schedule(this::sweep, SWEEP_NANOS);
         }
+    }
+
+    private void sweep() {
+        sweeping = false;
+        if (context.directory().wasReadAhead()) {
+            topics.forEach((name, topic) -> topic.refresh(context.directory().subscribers(name)));
+        }
+        topics.values().forEach(LocalTopic::sweep);
+        scheduleSweep();
     }
 }
