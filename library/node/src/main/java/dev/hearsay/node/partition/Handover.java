@@ -321,7 +321,7 @@ final class Handover {
         }
         if (holdings.partitions().isEmpty()) {
             stop();
-        } else if (map.members().isEmpty() && silences.awaited().isEmpty() && returning == 0 && !peers.anyMayStay()) {
+        } else if (map.members().isEmpty() && !mayGetHeir()) {
             log.info(
                     "{}: no other member takes part in partitions '{}'. The state of {} partitions ends with this node",
                     host.name(),
@@ -329,6 +329,14 @@ final class Handover {
                     holdings.partitions().size());
             stop();
         }
+    }
+
+    /** Returns whether a member may yet enter the empty map. The catalog may lack a peer's service only because it lags. */
+    private boolean mayGetHeir() {
+        return !silences.awaited().isEmpty()
+                || returning > 0
+                || peers.anyMayStay()
+                || (amongService && peers.anyKeepsRunning());
     }
 
     private void giveUp(long nanos) {

@@ -56,8 +56,7 @@ final class Peers {
         names.removeIf(name -> !host.running(name));
         map.members().forEach(this::add);
         for (ClusterMember member : host.members().all()) {
-            if (member.tags().containsKey(Partitions.LEAVING_TAG)
-                    || member.tags().containsKey(NodePartitions.closedTag(handover))) {
+            if (handsOver(member)) {
                 add(member.name());
             }
         }
@@ -107,6 +106,19 @@ final class Peers {
                 .flatMap(name -> host.members().find(name).stream())
                 .anyMatch(member -> member.status() == ClusterMember.Status.LEAVING
                         && !member.tags().containsKey(Partitions.LEAVING_TAG));
+    }
+
+    /** Returns whether a peer runs the handover, and has not begun to end it. */
+    boolean anyKeepsRunning() {
+        return names.stream()
+                .filter(absentees::seenPresent)
+                .flatMap(name -> host.members().find(name).stream())
+                .anyMatch(member -> !handsOver(member));
+    }
+
+    private boolean handsOver(ClusterMember member) {
+        return member.tags().containsKey(Partitions.LEAVING_TAG)
+                || member.tags().containsKey(NodePartitions.closedTag(handover));
     }
 
     /** Completes with what a member has of these partitions. Learns of further peers. */

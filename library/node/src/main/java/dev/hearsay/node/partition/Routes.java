@@ -32,6 +32,9 @@ final class Routes {
     /** A state may take any time. A link that hears nothing fails its requests by itself. */
     private static final Duration UNLIMITED = Duration.ofDays(1);
 
+    /** An inventory and its answer may each wait behind states, on both links of a detour. A guess. */
+    private static final Duration INVENTORY_TIMEOUT = Duration.ofMinutes(1);
+
     /** As many as help with a probe. The next attempt asks others. */
     private static final int MAX_RELAYS = 3;
 
@@ -131,6 +134,6 @@ final class Routes {
     }
 
     private static RequestType<byte[], byte[]> timed(RequestType<byte[], byte[]> type, String name) {
-        return name.startsWith(TAKE) ? type.withTimeout(UNLIMITED) : type;
+        return type.withTimeout(name.startsWith(TAKE) ? UNLIMITED : INVENTORY_TIMEOUT);
     }
 }

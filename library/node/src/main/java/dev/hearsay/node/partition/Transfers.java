@@ -91,12 +91,12 @@ final class Transfers {
         return new Transfer(item, routes.request(member, Routes.TAKE + handover, Inventory.CODEC.encode(wanted)));
     }
 
-    /** Returns whether this node has asked the member for this state, and was not refused. */
+    /** Returns whether this node has asked for this state while the member worked on it, and was not refused. */
     boolean begun(String member, Inventory.Item item) {
         Transfer transfer = transfers
                 .getOrDefault(item.partition(), Collections.emptyMap())
                 .get(new Source(member, item.lineage()));
-        return transfer != null && !transfer.refused();
+        return transfer != null && transfer.seen.active() && !transfer.refused();
     }
 
     void onAcquired(int partition) {
