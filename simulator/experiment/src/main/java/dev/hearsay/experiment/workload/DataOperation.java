@@ -10,7 +10,9 @@ final class DataOperation {
     final int number;
 
     final boolean deletes;
-    final long at;
+
+    /** When the node applies it. */
+    long at;
 
     /** Its time to live; 0 for none. */
     final long ttl;

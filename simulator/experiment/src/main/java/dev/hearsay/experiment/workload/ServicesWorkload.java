@@ -64,6 +64,7 @@ public final class ServicesWorkload implements WorkloadType {
         final Map<String, HealthStatus> offers = new TreeMap<>();
         final Set<String> seenToStop = new HashSet<>();
         List<ServiceInstance> watched = List.of();
+        long firstIncarnation;
     }
 
     private static final class Run implements WorkloadRun {
@@ -71,7 +72,9 @@ public final class ServicesWorkload implements WorkloadType {
         private final int instances;
         private final double announced;
         private final Map<Instance, Provider> providers = new LinkedHashMap<>();
-        private final Set<String> toldToStop = new HashSet<>();
+
+        /** The first incarnations of the processes that were told to stop. */
+        private final Map<String, Long> toldToStop = new TreeMap<>();
 
         Run(Stage stage, Duration every, int instances, double announced) {
             this.stage = stage;
@@ -85,6 +88,7 @@ public final class ServicesWorkload implements WorkloadType {
         @Override
         public void started(Instance instance) {
             Provider provider = new Provider();
+            provider.firstIncarnation = instance.cluster().self().incarnation();
             providers.put(instance, provider);
             Services services = instance.cluster().services();
             services.watch(NAME, list -> provider.watched = list);
@@ -96,7 +100,7 @@ public final class ServicesWorkload implements WorkloadType {
 
         @Override
         public CompletionStage<?> stopping(Instance instance) {
-            toldToStop.add(Integer.toString(instance.id()));
+            toldToStop.put(Integer.toString(instance.id()), requireNonNull(providers.get(instance)).firstIncarnation);
             // Other workloads count on what a leave hands over.
             return stage.dice().chance((int) (100 * announced)) && stage.alone()
                     ? instance.cluster().announceRestart(Duration.ofMinutes(1))
@@ -173,7 +177,11 @@ public final class ServicesWorkload implements WorkloadType {
             for (ServiceInstance each : instance.cluster().services().allInstances(NAME)) {
                 if (stops(each)) {
                     // The next process's facts may arrive while its member still looks as the last one left it.
-                    if (toldToStop.contains(process(each))) {
+                    long listed = instance.cluster()
+                            .member(each.member())
+                            .map(ClusterMember::incarnation)
+                            .orElse(0L);
+                    if (listed >= toldToStop.getOrDefault(process(each), Long.MAX_VALUE)) {
                         provider.seenToStop.add(process(each));
                     }
                 } else if (provider.seenToStop.contains(process(each))) {

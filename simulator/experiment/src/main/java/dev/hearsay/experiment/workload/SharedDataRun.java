@@ -213,6 +213,8 @@ final class SharedDataRun implements WorkloadRun {
         cell.history.add(operation);
         cell.busy = true;
         writers.get(process.id()).operations.add(operation);
+        // A pause may begin between the call and the node's turn.
+        process.scheduler().execute(() -> operation.at = stage.now().toMillis());
         State state = process.cluster().state();
         CompletableFuture<?> result =
                 deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
