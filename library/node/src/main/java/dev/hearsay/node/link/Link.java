@@ -201,6 +201,8 @@ public final class Link {
     }
 
     void close() {
+        // No answer will open the window, and the connection delivers what it takes.
+        pump(true);
         requireNonNull(connection).close();
         discard();
     }
@@ -256,8 +258,12 @@ public final class Link {
     }
 
     private void pump() {
+        pump(false);
+    }
+
+    private void pump(boolean beyondWindow) {
         Connection open = requireNonNull(connection);
-        while (phase == Phase.OPEN && nextTurn(open)) {
+        while (phase == Phase.OPEN && (beyondWindow || !liveness.windowFull()) && nextTurn(open)) {
             chunksOut++;
             lastUse = links.nextUse();
             liveness.onWritten(queues[turn].writeChunk(open));
@@ -296,7 +302,11 @@ public final class Link {
         byte type = chunk.get();
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
+        boolean waiting = liveness.windowFull();
         if (type == Chunks.STAY && liveness.onAnswer()) {
+            if (waiting) {
+                resume();
+            }
             return;
         }
         if (open && (type == Chunks.FIRST || type == Chunks.MORE)) {

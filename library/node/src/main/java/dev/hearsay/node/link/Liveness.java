@@ -21,7 +21,7 @@ final class Liveness {
     private final Link link;
     private final long tickNanos;
     private @Nullable Runnable cancelTimer;
-    private int unansweredPings;
+    private SendWindow window = new SendWindow();
     private int bytesSincePing;
     private int silentTicks;
     private boolean heard;
@@ -54,12 +54,19 @@ final class Liveness {
     /** Takes an answer. Returns false if no ping waits for one. */
     boolean onAnswer() {
         boolean due = pinging();
-        unansweredPings -= due ? 1 : 0;
+        if (due) {
+            window.onAnswer(links.loop.nanoTime());
+        }
         return due;
     }
 
     boolean pinging() {
-        return unansweredPings > 0;
+        return window.awaitsAnswer();
+    }
+
+    /** Returns whether frames have to wait for an answer. */
+    boolean windowFull() {
+        return window.isFull();
     }
 
     /** Returns whether the peer is known to have all that was written. */
@@ -80,7 +87,7 @@ final class Liveness {
             cancelTimer.run();
             cancelTimer = null;
         }
-        unansweredPings = 0;
+        window = new SendWindow();
         bytesSincePing = 0;
         silentTicks = 0;
         trickling = false;
@@ -103,8 +110,8 @@ final class Liveness {
     }
 
     private void ping() {
+        window.onPing(bytesSincePing, links.loop.nanoTime());
         bytesSincePing = 0;
-        unansweredPings++;
         link.ping();
     }
 }

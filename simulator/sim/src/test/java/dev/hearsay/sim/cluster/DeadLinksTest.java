@@ -82,6 +82,22 @@ class DeadLinksTest {
     }
 
     @Test
+    void transfersThatShareASlowUplinkDoNotSilenceEachOther() {
+        pool = SimulatedClusters.of(5)
+                .together()
+                .messages(MessageConfig.DEFAULTS.withTimeout(HOUR))
+                .network(Network.lan().withBandwidth(200_000))
+                .start();
+        List<CompletableFuture<byte[]>> transfers = new ArrayList<>();
+        for (int to = 2; to < 5; to++) {
+            transfers.add(pool.cluster(0).request(pool.name(to), RequestType.ECHO, new byte[3_000_000]));
+        }
+        pool.run(SECOND);
+        pool.await(echo(1, 1), TEN_SECONDS);
+        transfers.forEach(transfer -> assertEquals(3_000_000, pool.await(transfer, HOUR).length));
+    }
+
+    @Test
     void aSlowLinkThatMakesProgressLives() {
         pool = patient().network(Network.lan().withBandwidth(50_000)).start();
         assertEquals(3_000_000, pool.await(echo(0, 3_000_000), HOUR).length);
