@@ -170,19 +170,21 @@ final class Round {
         return all;
     }
 
-    /** After a split, tells all holders of a partition but the best to stop. They would go on until their turn among the transfers. */
+    /** After a split, stops the holders whose state will not survive. They would go on until their turn among the transfers. */
     private void stopSecondHolders() {
         Map<String, List<Inventory.Item>> beaten = new TreeMap<>();
         copies.forEach((partition, found) -> {
-            List<Copy> holders = found.stream()
-                    .filter(copy -> copy.item().active() && !copy.item().reserved())
-                    .toList();
-            best(holders)
-                    .ifPresent(best -> holders.stream()
-                            .filter(holder -> !holder.equals(best))
-                            .forEach(holder -> beaten.computeIfAbsent(holder.member(), any -> new ArrayList<>())
-                                    .add(new Inventory.Item(
-                                            partition, best.item().lineage().next(), true))));
+            List<Copy> rivals = new ArrayList<>(found);
+            rivals.add(new Copy(host.name(), holdings.item(partition)));
+            rivals.removeIf(copy -> copy.item().reserved());
+            Copy best = best(rivals).orElseThrow();
+            for (Copy copy : rivals) {
+                if (copy.item().active() && !copy.equals(best)) {
+                    beaten.computeIfAbsent(copy.member(), any -> new ArrayList<>())
+                            .add(new Inventory.Item(
+                                    partition, best.item().lineage().next(), true));
+                }
+            }
         });
         beaten.forEach((member, items) -> {
             var unused = peers.inventory(member, new Inventory(map, items));
