@@ -15,7 +15,6 @@ final class FutureStamps {
     /** How many versions that gave way are remembered. Beyond that, the oldest is forgotten. */
     private static final int MAX_REMEMBERED = 1 << 16;
 
-    private final StateTable table;
     private final HybridClock clock;
     private final long skewMillis;
     private final OtherClocks others;
@@ -24,7 +23,6 @@ final class FutureStamps {
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
     FutureStamps(StateContext context, OtherClocks others) {
-        this.table = context.table();
         this.clock = context.clock();
         this.skewMillis = context.config().skewNanos() / 1_000_000;
         this.others = others;
@@ -46,23 +44,18 @@ final class FutureStamps {
         return isAhead(entry, now) && entry.time() <= latest(now) + HybridClock.at(Math.max(0, -others.ahead(now)));
     }
 
-    /** Returns whether {@code known} gives way to {@code entry}, although that has a lesser stamp. */
+    /**
+     * Returns whether {@code known} gives way to {@code entry}, although that has a lesser stamp. A fact gives way to that of
+     * any other process, which most members believe. A member that runs states its facts again.
+     */
     boolean yields(Entry known, Entry entry, long now) {
         return canGoNow(known, now)
-                && (isAfterSetBack(entry) || (known.writer() != entry.writer() && isOfRunningProcess(entry)));
+                && (isAfterSetBack(entry)
+                        || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT));
     }
 
     private boolean isAfterSetBack(Entry entry) {
         return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()));
-    }
-
-    /** Returns whether this names a member's process that has stated a fact since. Its facts count only with this entry. */
-    private boolean isOfRunningProcess(Entry entry) {
-        EntryId id = entry.id();
-        return id.kind() == StateKind.FACT
-                && id.key().length() == 0
-                && Views.collection(table.entries(), id.kind(), id.collection()).stream()
-                        .anyMatch(fact -> fact.writer() == entry.writer() && isAfterSetBack(fact));
     }
 
     /** Remembers {@code before} if it was replaced by a lesser stamp. */
