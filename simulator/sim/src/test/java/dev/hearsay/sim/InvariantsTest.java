@@ -124,6 +124,22 @@ class InvariantsTest {
     }
 
     @Test
+    void a_pause_of_the_observer_only_delays_the_deadline() {
+        plantFalseVerdict(false);
+        sim.pause(0).run(Duration.ofMinutes(1));
+        sim.resume(0);
+        keepsVerdictTooLong();
+    }
+
+    @Test
+    void a_cut_link_excuses_no_verdict_once_the_helper_has_recovered() {
+        sim.pause(2).run(Duration.ofSeconds(1));
+        sim.resume(2).run(Duration.ofMinutes(1));
+        sim.cutLink(0, 1);
+        violates("is up and reachable", "n1", sim.node(0).sees("n1").incarnation(), MemberState.DEAD);
+    }
+
+    @Test
     void a_false_verdict_on_a_damped_member_has_a_deadline() {
         plantFalseVerdict(true);
         keepsVerdictTooLong();

@@ -177,6 +177,18 @@ class BackupTest {
     }
 
     @Test
+    void aCounterThatExpiredDuringAnAbsenceDoesNotRegainItsCounts() {
+        settle(state(0).counter("c").add(5));
+        clusters.isolate(2);
+        settle(state(0).counter("c").add(1, MINUTE));
+        clusters.run(MINUTE.multipliedBy(2));
+        settle(state(0).counter("c").add(-1));
+        clusters.heal().run(MINUTE.multipliedBy(3));
+        assertEquals(-1, state(0).counter("c").value());
+        assertEquals(-1, state(2).counter("c").value());
+    }
+
+    @Test
     void entriesExpireWhenTheyWouldHave() throws IOException {
         settle(map(0).put("soon", "1", MINUTE), map(0).put("later", "2", MINUTE.multipliedBy(5)));
         byte[] backup = export();
