@@ -1,6 +1,7 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +51,7 @@ final class Silences {
     private final Runnable onEnd;
     private final Prng random;
     private long nextReconnect;
+    private List<Address> lastSuspected = List.of();
     private @Nullable Runnable cancelWatch;
 
     /** Only members that the list shows as failed. */
@@ -118,9 +121,13 @@ final class Silences {
     }
 
     private void reconnectToSuspects() {
-        suspects().stream()
-                .filter(suspect -> drawReconnector())
-                .forEach(suspect -> host.loop().join(suspect.address(), true, outcome -> {}));
+        // One that has refuted since the last try may still list this node as failed.
+        List<Address> suspected = suspects().stream().map(Member::address).toList();
+        Stream.concat(suspected.stream(), lastSuspected.stream())
+                .distinct()
+                .filter(address -> drawReconnector())
+                .forEach(address -> host.loop().join(address, true, outcome -> {}));
+        lastSuspected = suspected;
         watchSuspects(CHECK_NANOS);
     }
 
