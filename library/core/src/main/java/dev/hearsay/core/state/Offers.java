@@ -27,6 +27,12 @@ final class Offers {
     /** The members that were offered the writes from before a join; empty once one has taken them. */
     private final Set<String> tried = new HashSet<>();
 
+    /** Those writes. They are due even if a member that is leaving has confirmed them. */
+    private List<Entry> own = List.of();
+
+    /** The process that got the last of those offers. */
+    private @Nullable Member receiver;
+
     private long joinedAt;
 
     Offers(Sending sending, Merging merging, Partners partners, UnreplicatedWrites unreplicated) {
@@ -54,23 +60,37 @@ final class Offers {
     /** Offers what only this node has to the seed of a join, or to another member if the seed takes no part. */
     void onJoined(@Nullable Member seed, long now, Outbox out) {
         joinedAt = now;
+        if (receiver != null && !partners.latestProcess(receiver, now).address().equals(receiver.address())) {
+            // The offer went to a former address, and would only time out.
+            stream = 0;
+        }
         if (stream == 0) {
+            if (tried.isEmpty()) {
+                // The newest first: the others may have older ones from an earlier process, and one chunk may not hold
+                // all.
+                own = Chunks.first(unreplicated.entries().descendingSet());
+            }
             tried.clear();
             offerOwn(seed, out);
         }
     }
 
     private void offerOwn(@Nullable Member preferred, Outbox out) {
-        boolean due = unreplicated.size() > 0 && tried.size() < MAX_TRIES;
+        boolean due = !own.isEmpty() && tried.size() < MAX_TRIES;
         Member to = due && preferred == null ? partners.pickExcept(tried) : preferred;
         if (due && to != null) {
             tried.add(to.name());
-            Address address = (preferred == null ? partners.latestProcess(to, joinedAt) : to).address();
-            // The newest first: the others may have older ones from an earlier process, and one chunk may not hold all.
-            offer(address, unreplicated.entries().descendingSet(), false, out);
+            receiver = preferred == null ? partners.latestProcess(to, joinedAt) : to;
+            offer(receiver.address(), own, false, out);
         } else {
-            tried.clear();
+            endJoin();
         }
+    }
+
+    private void endJoin() {
+        tried.clear();
+        own = List.of();
+        receiver = null;
     }
 
     /**
@@ -84,7 +104,7 @@ final class Offers {
         }
         stream = 0;
         if (kept) {
-            tried.clear();
+            endJoin();
         } else if (!tried.isEmpty()) {
             offerOwn(null, out);
         }

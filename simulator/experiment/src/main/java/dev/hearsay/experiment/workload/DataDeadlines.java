@@ -50,7 +50,10 @@ final class DataDeadlines {
         return () -> {
             if (timeEnough && allStayed(peers, begun)) {
                 requireAtSome(
-                        peers, own, process, "its leave has completed, but no other member has one of its writes");
+                        staying(process),
+                        own,
+                        process,
+                        "its leave has completed, but no other member has one of its writes");
             }
         };
     }
@@ -96,10 +99,15 @@ final class DataDeadlines {
         return Duration.ofNanos(stage.config().protocolPeriodNanos()).multipliedBy(count);
     }
 
+    private List<Instance> staying(Instance except) {
+        return stage.instances().stream()
+                .filter(other -> other != except && other.phase() == Instance.Phase.RUNNING)
+                .toList();
+    }
+
     /** Returns the other processes that this one sees as alive, and that are not stopping. */
     private List<Instance> peers(Instance process) {
-        return stage.instances().stream()
-                .filter(other -> other != process && other.phase() == Instance.Phase.RUNNING)
+        return staying(process).stream()
                 .filter(other -> process.cluster()
                         .member(other.name())
                         .filter(member -> member.status() == ClusterMember.Status.ALIVE)
