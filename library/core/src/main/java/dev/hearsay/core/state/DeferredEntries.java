@@ -27,6 +27,7 @@ final class DeferredEntries {
 
     private final StateContext context;
     private final FutureStamps future;
+    private final VersionOrder order;
     private final UnreplicatedWrites unreplicated;
     private final EntryReceiver receiver;
     private final Map<EntryId, Waiting> waiting = new TreeMap<>();
@@ -41,9 +42,14 @@ final class DeferredEntries {
     private long since;
 
     DeferredEntries(
-            StateContext context, FutureStamps future, UnreplicatedWrites unreplicated, EntryReceiver receiver) {
+            StateContext context,
+            FutureStamps future,
+            VersionOrder order,
+            UnreplicatedWrites unreplicated,
+            EntryReceiver receiver) {
         this.context = context;
         this.future = future;
+        this.order = order;
         this.unreplicated = unreplicated;
         this.receiver = receiver;
     }
@@ -67,6 +73,12 @@ final class DeferredEntries {
     boolean replaces(Entry version, long now) {
         Waiting later = waiting.isEmpty() ? null : waiting.get(version.id());
         if (later == null || !later.entry.supersedes(version) || future.isAhead(version, now)) {
+            return false;
+        }
+        if (version.intact() && order.supersedes(version, later.entry)) {
+            // The stored stamp was wrong, and its correction may be gone before the clock reaches it.
+            waiting.remove(version.id());
+            earlyStamps.remove(version.id());
             return false;
         }
         // Once the table has a new version, a greater one may have overwritten that.
@@ -94,11 +106,12 @@ final class DeferredEntries {
         for (Waiting each : due) {
             waiting.remove(each.entry.id());
             Entry known = table.find(each.entry.id());
-            Entry newer = known != null && each.entry.supersedes(known) && isNew(known) ? known : null;
+            Entry newer = known != null && order.supersedes(each.entry, known) && isNew(known) ? known : null;
             earlyStamps.remove(each.entry.id());
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);
             if (newer != null) {
-                receiver.receive(null, newer.again(each.entry.time() + 1, newer.writer()), 0, now, out);
+                receiver.receive(
+                        null, newer.again(each.entry.time() + 1, newer.writer()).from(context.origin()), 0, now, out);
             } else if (each.own && table.find(each.entry.hash()) != null) {
                 unreplicated.left(each.entry);
             }

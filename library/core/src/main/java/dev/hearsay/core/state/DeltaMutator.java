@@ -37,7 +37,7 @@ final class DeltaMutator {
             Entry known = context.table().find(id);
             return known == null || !known.holds(wallMillis)
                     ? List.of()
-                    : List.of(Entry.tombstone(id, stamp(), context.replica()));
+                    : List.of(Entry.tombstone(id, stamp(), context.replica()).from(context.origin()));
         } else if (write instanceof Write.SetAdd add) {
             return List.of(value(
                     id(StateKind.SET, add.set(), add.element(), context.replica()), Bytes.EMPTY, add.ttlMillis()));
@@ -62,7 +62,7 @@ final class DeltaMutator {
             entries.add(end(known));
         }
         for (Entry saved : plan.written()) {
-            entries.add(Entry.of(saved.id(), stamp(), context.replica(), saved.expires(), saved.value()));
+            entries.add(version(saved.id(), saved.expires(), saved.value()));
         }
         return entries;
     }
@@ -71,10 +71,6 @@ final class DeltaMutator {
         EntryId id = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, context.replica());
         Entry known = context.table().find(id);
         PnCount before = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY);
-        if (known != null && !known.permanent() && add.ttlMillis() == 0) {
-            // An expiry may have reset the sums. They must not fall below those of an earlier permanent version.
-            before = before.raisedTo(known.time());
-        }
         return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
     }
 
@@ -94,7 +90,7 @@ final class DeltaMutator {
 
     /** Returns a tombstone for a version. */
     Entry end(Entry known) {
-        return known.endedAt(stamp(), context.replica());
+        return known.endedAt(stamp(), context.replica(), context.origin());
     }
 
     /** Returns a stamp greater than all earlier ones. */
@@ -118,7 +114,11 @@ final class DeltaMutator {
             throw new IllegalArgumentException(
                     "time to live of " + ttlMillis + " ms: must be 0, for none, to " + MAX_TTL_MILLIS);
         }
-        return Entry.of(id, stamp(), context.replica(), ttlMillis == 0 ? 0 : wallMillis + ttlMillis, value);
+        return version(id, ttlMillis == 0 ? 0 : wallMillis + ttlMillis, value);
+    }
+
+    private Entry version(EntryId id, long expires, Bytes value) {
+        return Entry.of(id, stamp(), context.replica(), expires, value).from(context.origin());
     }
 
     /** Returns an id, after checking its name and key. */

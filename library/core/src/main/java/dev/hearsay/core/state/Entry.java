@@ -3,6 +3,7 @@ package dev.hearsay.core.state;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
+import java.nio.ByteBuffer;
 
 /**
  * One version of an entry, as its writer made it. It is never changed in transit, only replaced by a greater version.
@@ -17,7 +18,7 @@ import dev.hearsay.core.Prng;
  * @param writer the replica that wrote this
  * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
  * @param value empty in a tombstone
- * @param extra fields that a later release added, which this one keeps without understanding them
+ * @param extra the stamp's origin if that is not the writer, and then fields of later releases, which this one only keeps
  * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
  */
 public record Entry(
@@ -51,7 +52,7 @@ public record Entry(
 
     /** Returns the tombstone that replaces this version after its expiry. Every member computes the same one. */
     Entry buried() {
-        return deletedAt(Math.max(over(), stamp + 1), writer | 1);
+        return deletedAt(Math.max(over(), stamp + 1), writer | 1).from(origin());
     }
 
     /**
@@ -79,18 +80,41 @@ public record Entry(
      * Returns a tombstone for this version. If the version is stamped after {@code when}, the tombstone deletes
      * whatever is under the id instead: other members may hold it with a lesser stamp, or not at all.
      */
-    Entry endedAt(long when, long by) {
-        return stamp > when ? tombstone(id, when, by) : deletedAt(when, by);
+    Entry endedAt(long when, long by, long origin) {
+        return stamp > when
+                ? tombstone(id, when, by).from(origin)
+                : deletedAt(when, by).from(origin());
     }
 
     /**
      * Returns this entry as if it had been written at {@code when}, with its expiry moved back by
      * {@code earlierMillis}.
      */
-    Entry stamped(long when, long earlierMillis) {
+    Entry stamped(long when, long earlierMillis, long origin) {
         long version = stamp < time && stamp <= when ? stamp : when;
         long ends = expires == 0 ? 0 : Math.max(1, expires - earlierMillis);
-        return sealed(id, version, deleted, when, writer, ends, value);
+        return sealed(id, version, deleted, when, writer, ends, value).from(version == stamp ? origin() : origin);
+    }
+
+    /**
+     * Identifies the clock that issued the stamp. The stamps of one origin only grow: a process starts with its replica
+     * number, and takes a new origin when it sets its hybrid clock back.
+     */
+    long origin() {
+        return extra.length() < Long.BYTES
+                ? writer
+                : ByteBuffer.wrap(extra.toArray()).getLong();
+    }
+
+    /** Returns this new version with that {@link #origin}, if its kind needs one. */
+    Entry from(long origin) {
+        if (origin == origin() || !StateKind.isData(id.kind())) {
+            return this;
+        }
+        Bytes named =
+                Bytes.adopt(ByteBuffer.allocate(Long.BYTES).putLong(origin).array());
+        long sealed = hash(id, stamp, deleted, time, writer, expires, value, named);
+        return new Entry(id, stamp, deleted, time, writer, expires, value, named, sealed);
     }
 
     /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
@@ -137,11 +161,6 @@ public record Entry(
     /** Returns whether this is neither deleted nor expired at that time, in milliseconds since 1970. */
     public boolean holds(long wallMillis) {
         return !deleted && (expires == 0 || wallMillis < expires);
-    }
-
-    /** Returns whether this is a value that never expires. */
-    boolean permanent() {
-        return !deleted && expires == 0;
     }
 
     /** Returns the stamp from which this is deleted or expired; {@link Long#MAX_VALUE} if it never expires. */

@@ -187,16 +187,25 @@ final class Handoff {
         }
         whole = missing != null || count > table.size() || now - progressAt >= PATIENCE_NANOS / 2;
         lacking.clear();
-        lacking.addAll(missing == null ? unreplicated.entries() : missing);
+        (missing == null ? unreplicated.entries() : missing).forEach(this::enqueue);
         if (missing == null && whole) {
             table.entries().values().stream()
                     .filter(entry -> !unreplicated.entries().contains(entry))
-                    .forEach(lacking::add);
+                    .forEach(this::enqueue);
         }
         if (whole || !lacking.isEmpty()) {
             offer(out);
         } else {
             heir = null;
+        }
+    }
+
+    /** Corrections go first: without them, the heir would keep a version with a wrong stamp. */
+    private void enqueue(Entry entry) {
+        if (entry.id().kind() == StateKind.CORRECTION) {
+            lacking.addFirst(entry);
+        } else {
+            lacking.addLast(entry);
         }
     }
 
@@ -261,7 +270,8 @@ final class Handoff {
         int writes = 0;
         for (Entry entry : complete ? List.<Entry>of() : unreplicated.entries()) {
             // The facts of a node that is alone concern nobody.
-            writes += asked || entry.id().kind() != StateKind.FACT ? 1 : 0;
+            int kind = entry.id().kind();
+            writes += StateKind.isData(kind) || (asked && kind == StateKind.FACT) ? 1 : 0;
         }
         out.emit(new Event.StateHandedOff(complete || (!asked && writes == 0), writes));
     }

@@ -24,6 +24,7 @@ public final class HybridClock {
     private long setBackNanos;
     private long beforeJump;
     private int steps;
+    private int restarts;
 
     /** Returns the first stamp of a millisecond since 1970. */
     public static long at(long wallMillis) {
@@ -72,9 +73,15 @@ public final class HybridClock {
         return beforeJump;
     }
 
-    /** Moves the clock back to that stamp, after it has issued stamps ahead of the true time. */
-    void goBackTo(long stamp) {
-        last = stamp;
+    /** Forgets all stamps, because some were ahead of the true time. */
+    void restart() {
+        last = 0;
+        restarts++;
+    }
+
+    /** Returns how often the clock was {@linkplain #restart restarted}. */
+    int restarts() {
+        return restarts;
     }
 
     /** Returns the latest stamp issued or seen. */

@@ -23,6 +23,8 @@ final class Merging {
         TAKEN,
         /** The table already had this version or a greater one. */
         KNOWN,
+        /** It has the greater stamp, but a {@link Correction} ranks it below the table's version. */
+        CORRECTED,
         /** It was deleted or expired before the horizon. */
         OVER,
         /** It is stamped ahead of the clock, and a later write with a lesser stamp has replaced it. */
@@ -39,6 +41,7 @@ final class Merging {
     private final HybridClock clock;
     private final Quarantine quarantine;
     private final FutureStamps future;
+    private final VersionOrder order;
     private final Counters counters;
     private long horizon;
 
@@ -54,6 +57,12 @@ final class Merging {
         this.counters = context.counters();
         this.quarantine = quarantine;
         this.future = future;
+        this.order = new VersionOrder(table);
+    }
+
+    /** Returns the order in which versions replace each other. */
+    VersionOrder order() {
+        return order;
     }
 
     /** Returns the stamp up to which tombstones and expired entries have been dropped; 0 if none were. */
@@ -136,9 +145,9 @@ final class Merging {
             counters.count(Counter.STATE_FORGOTTEN);
             return Outcome.KNOWN;
         }
-        boolean lesser = known != null && !entry.supersedes(known) && !isInferred(known, entry, now);
+        boolean lesser = known != null && !order.supersedes(entry, known) && !isInferred(known, entry, now);
         if (known != null && lesser && !future.yields(known, entry, now)) {
-            return Outcome.KNOWN;
+            return entry.supersedes(known) ? Outcome.CORRECTED : Outcome.KNOWN;
         }
         if (known == null && entry.over() <= horizon) {
             return Outcome.OVER;
@@ -191,6 +200,7 @@ final class Merging {
     /** Puts an entry into the table without checking it. */
     void put(Entry entry, Outbox out) {
         Event.StateChanged change = table.put(entry);
+        order.onPut(entry);
         future.replaced(change.before(), entry);
         if (entry.over() <= horizon) {
             table.remove(entry);
@@ -251,6 +261,7 @@ final class Merging {
                         : entry.time() == entry.stamp());
         return fits
                 && switch (id.kind()) {
+                    case StateKind.CORRECTION -> Correction.of(id) != null;
                     case StateKind.FACT, StateKind.MAP -> id.owner() == 0;
                     case StateKind.SET -> id.owner() != 0 && entry.value().length() == 0;
                     case StateKind.COUNTER ->

@@ -33,6 +33,7 @@ final class OtherClocks {
     private final IntUnaryOperator members;
 
     private final long skewMillis;
+    private final long graceNanos;
 
     /** For each member, the most recent last: its wall time when this machine's monotonic clock was at zero. */
     private final Map<String, Long> shown = new LinkedHashMap<>();
@@ -48,12 +49,15 @@ final class OtherClocks {
     /** When the last long pause ended, on the monotonic clock. */
     private @Nullable Long resumedAt;
 
+    private @Nullable Long earlierReleaseAt;
+
     /** The offset that was last reported to the application. */
     private long told;
 
     OtherClocks(StateContext context, IntUnaryOperator members) {
         this.clock = context.clock();
         this.members = members;
+        this.graceNanos = context.config().graceNanos();
         this.skewMillis = context.config().skewNanos() / NANOS_PER_MILLI;
     }
 
@@ -62,6 +66,16 @@ final class OtherClocks {
             resumedAt = now;
             shown.clear();
         }
+    }
+
+    /** Notes that a member of {@code b96d25d} or before was heard. */
+    void hearEarlierRelease(long now) {
+        earlierReleaseAt = now;
+    }
+
+    /** Returns whether such a member was heard within the grace. It knows neither origins nor corrections. */
+    boolean includeEarlierRelease(long now) {
+        return earlierReleaseAt != null && now - earlierReleaseAt < graceNanos;
     }
 
     /** Records a member's wall time. */

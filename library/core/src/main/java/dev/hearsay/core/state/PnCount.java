@@ -1,7 +1,6 @@
 package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One replica's share of a counter. It is stored as two big-endian numbers of eight bytes.
@@ -21,34 +20,6 @@ record PnCount(long added, long taken) {
 
     long value() {
         return added - taken;
-    }
-
-    /** Returns whether one version of a share has counted further than another, and so is the later one. */
-    static boolean isFurther(Entry one, Entry other) {
-        return Long.compareUnsigned(
-                        of(one.value()).progress(), of(other.value()).progress())
-                > 0;
-    }
-
-    /**
-     * Returns whether a share that never expires is replaced by an earlier version with a greater stamp. That comes from a
-     * store that was copied while its clock was ahead, or from an import during a split.
-     */
-    static boolean losesCounts(Entry entry, @Nullable Entry before) {
-        return entry.id().kind() == StateKind.COUNTER
-                && before != null
-                && before.permanent()
-                && entry.permanent()
-                && isFurther(before, entry);
-    }
-
-    private long progress() {
-        return added + taken;
-    }
-
-    /** Returns the same value, with sums of at least {@code least}. */
-    PnCount raisedTo(long least) {
-        return new PnCount(least, least).plus(value());
     }
 
     PnCount plus(long amount) {

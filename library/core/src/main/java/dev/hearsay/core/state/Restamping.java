@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * mistake, and nothing changes.
  */
 final class Restamping {
+    private final StateContext context;
     private final StateTable table;
     private final HybridClock clock;
     private final OtherClocks others;
@@ -22,6 +23,7 @@ final class Restamping {
     private final UnreplicatedWrites unreplicated;
     private final Spreading spreading;
     private final OwnFacts ownFacts;
+    private final Corrections corrections;
 
     Restamping(
             StateContext context,
@@ -30,7 +32,9 @@ final class Restamping {
             Merging merging,
             UnreplicatedWrites unreplicated,
             Spreading spreading,
-            OwnFacts ownFacts) {
+            OwnFacts ownFacts,
+            Corrections corrections) {
+        this.context = context;
         this.table = context.table();
         this.clock = context.clock();
         this.others = others;
@@ -39,6 +43,7 @@ final class Restamping {
         this.unreplicated = unreplicated;
         this.spreading = spreading;
         this.ownFacts = ownFacts;
+        this.corrections = corrections;
     }
 
     /** Reports a wrong clock, and restamps if that is due. Called each interval. */
@@ -58,14 +63,21 @@ final class Restamping {
         }
         others.tell(now, out);
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
-        List<Entry> restamped = unreplicated.setRight(clock, latest);
-        restamped.forEach(entry -> put(entry, now, out));
-        long last = 0;
-        for (Entry entry : table.entries().values()) {
-            long time = Math.max(entry.stamp(), entry.time());
-            last = time <= latest ? Math.max(last, time) : last;
+        clock.restart();
+        List<Entry> restamped = unreplicated.setRight(clock, latest, context.origin());
+        restamped.forEach(entry -> corrections.onReplaced(table.find(entry.id()), entry));
+        for (Entry entry : restamped) {
+            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, latest, now)) {
+                unreplicated.wrote(null, correction, now, clock);
+                put(correction, now, out);
+            }
+            put(entry, now, out);
         }
-        clock.goBackTo(last);
+        for (Entry entry : table.entries().values()) {
+            if (entry.time() <= latest) {
+                clock.witness(entry.time());
+            }
+        }
         ownFacts.onRestamped(latest);
         out.emit(new Event.StateStampsSet(restamped.size(), aheadMillis));
     }
@@ -77,7 +89,12 @@ final class Restamping {
     void stand(@Nullable Entry before, Entry back, long now, Outbox out) {
         long after = back.time() + 1;
         clock.witness(after);
-        put(before == null ? back.deletedAt(after, back.writer()) : before.again(after, before.writer()), now, out);
+        put(
+                before == null
+                        ? back.deletedAt(after, back.writer()).from(back.origin())
+                        : before.again(after, before.writer()).from(context.origin()),
+                now,
+                out);
     }
 
     private void put(Entry entry, long now, Outbox out) {

@@ -37,6 +37,7 @@ public final class SharedState {
     private final Spreading spreading;
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
     private final TombstoneCollector tombstones;
+    private final Corrections corrections;
     private final Restamping restamping;
     private final DeferredEntries deferred;
     private final FutureStamps future;
@@ -75,8 +76,9 @@ public final class SharedState {
         tombstones =
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
-        restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts);
-        deferred = new DeferredEntries(context, future, unreplicated, this::receive);
+        corrections = new Corrections(context, merging.order(), clocks);
+        restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
+        deferred = new DeferredEntries(context, future, merging.order(), unreplicated, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
         syncPoints = new SyncPoints(context, unreplicated, clocks, tombstones);
         ExchangePace pace =
@@ -189,7 +191,10 @@ public final class SharedState {
 
     private void put(List<Entry> entries, long now, Outbox out) {
         for (Entry entry : entries) {
-            unreplicated.wrote(table.find(entry.id()), entry, now, clock.wallMillis(now));
+            Entry before = table.find(entry.id());
+            put(corrections.forWrite(before, entry, now), now, out);
+            corrections.onReplaced(before, entry);
+            unreplicated.wrote(before, entry, now, clock);
             merging.put(entry, out);
             spreading.spread(entry, 0, now, out);
         }
@@ -219,6 +224,10 @@ public final class SharedState {
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
+        } else if (outcome == Outcome.CORRECTED && clocks.includeEarlierRelease(now)) {
+            // Such a member gives this version up only for a greater stamp.
+            unreplicated.replaced(before);
+            restamping.stand(before, entry, now, out);
         } else if (outcome == Outcome.REFUSED && hidesOwnFacts(entry, before, now)) {
             clock.witness(entry.time());
             put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
@@ -247,10 +256,11 @@ public final class SharedState {
 
     private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
         unreplicated.replaced(before);
-        if (future.isBack(entry) || isOwnPredecessor(entry, before) || PnCount.losesCounts(entry, before)) {
+        if (future.isBack(entry) || isOwnPredecessor(entry, before)) {
             restamping.stand(before, entry, now, out);
             return;
         }
+        corrections.onReplaced(before, entry);
         spreading.spread(entry, hops, now, out);
         if (entry.id().kind() == StateKind.FACT) {
             put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);

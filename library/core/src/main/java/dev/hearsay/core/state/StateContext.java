@@ -7,4 +7,14 @@ import dev.hearsay.core.Counters;
  *
  * @param replica identifies this process as the writer and owner of entries
  */
-record StateContext(StateConfig config, long replica, StateTable table, HybridClock clock, Counters counters) {}
+record StateContext(StateConfig config, long replica, StateTable table, HybridClock clock, Counters counters) {
+    /** Returns the {@linkplain Entry#origin origin} of the stamps that the clock issues at present. */
+    long origin() {
+        return replica + clock.restarts();
+    }
+
+    /** Returns whether this process has issued stamps under that origin before the present one. */
+    boolean wasOrigin(long origin) {
+        return Long.compareUnsigned(origin - replica, clock.restarts()) < 0;
+    }
+}

@@ -74,7 +74,11 @@ public sealed interface StateFrame {
 
         /** Returns the stamp up to which the sender has dropped tombstones; 0 for an older member, which drops them too early to follow. */
         long dropped() {
-            return horizon == NO_CLAIM ? keeps : 0;
+            return isOfEarlierRelease() ? 0 : keeps;
+        }
+
+        boolean isOfEarlierRelease() {
+            return horizon != NO_CLAIM;
         }
     }
 

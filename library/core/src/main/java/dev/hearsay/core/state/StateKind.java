@@ -2,6 +2,9 @@ package dev.hearsay.core.state;
 
 /** The kinds of entries this version understands: numbers on the wire. Entries of other kinds are kept and passed on, but not read. */
 public final class StateKind {
+    /** A {@link Correction}. It sorts first, so a full fetch brings it before the entry that it is about. */
+    static final int CORRECTION = 0;
+
     /** A fact that a member publishes about itself. It has one writer, and the newest version counts. */
     public static final int FACT = 1;
 
@@ -22,9 +25,15 @@ public final class StateKind {
 
     private StateKind() {}
 
+    /** Returns whether entries of that kind outlive their writer. A member states its facts again instead. */
+    static boolean isData(int kind) {
+        return kind >= MAP && kind <= REGISTER;
+    }
+
     /** Returns the name of a kind, for messages. */
     public static String text(int kind) {
         return switch (kind) {
+            case CORRECTION -> "correction";
             case FACT -> "fact";
             case MAP -> "map";
             case SET -> "set";

@@ -36,6 +36,9 @@ final class SyncPoints {
     /** Notes what a member's clock shows. */
     void hear(String member, StateFrame.Settled theirs, long now) {
         clocks.hear(member, theirs.wallMillis(), now);
+        if (theirs.isOfEarlierRelease()) {
+            clocks.hearEarlierRelease(now);
+        }
         if (!isClose(theirs, now)) {
             context.counters().count(Counter.STATE_CLOCKS_APART);
         }

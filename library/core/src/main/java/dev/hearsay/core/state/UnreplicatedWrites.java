@@ -22,18 +22,22 @@ final class UnreplicatedWrites {
      * An unreplicated write.
      *
      * @param after the stamp of the other writer's version that it replaced; 0 if there was none
+     * @param first the oldest own stamp that it replaced since the wall clock was last set forward; 0 if there was none
+     * @param previous the latest own stamp that it replaced; 0 if there was none
      * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
      * @param wallMillis what the wall clock showed then
      */
-    private record Written(Entry entry, long after, long at, long wallMillis) {
+    private record Written(Entry entry, long after, long first, long previous, long at, long wallMillis) {
         /** Returns this write with the stamp that it would have had if the clock had been right. */
-        Written setRight(HybridClock clock, long latest) {
+        Written setRight(HybridClock clock, long latest, long origin) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
-            for (long earlier : new long[] {after, clock.beforeJump()}) {
+            // Members take a wrong stamp once their clocks have come close enough to it.
+            long taken = first <= latest ? Math.min(previous, latest - 1) : 0;
+            for (long earlier : new long[] {after, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            return new Written(entry.stamped(when, error), after, at, clock.wallMillis(at));
+            return new Written(entry.stamped(when, error, origin), after, first, previous, at, clock.wallMillis(at));
         }
     }
 
@@ -44,15 +48,20 @@ final class UnreplicatedWrites {
     private long writers;
 
     /** Adds a write that replaced {@code before}, at a time of the monotonic clock. */
-    void wrote(@Nullable Entry before, Entry entry, long at, long wallMillis) {
+    void wrote(@Nullable Entry before, Entry entry, long at, HybridClock clock) {
         Written known = before == null ? null : entries.remove(before);
-        long after = before == null ? 0 : before.time();
-        add(new Written(entry, known == null ? after : known.after, at, wallMillis));
+        long replaced = before == null ? 0 : before.time();
+        if (known == null) {
+            add(new Written(entry, replaced, 0, 0, at, clock.wallMillis(at)));
+        } else {
+            long first = known.first > clock.beforeJump() ? known.first : replaced;
+            add(new Written(entry, known.after, first, replaced, at, clock.wallMillis(at)));
+        }
     }
 
     /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
-        add(new Written(entry, 0, UNKNOWN, 0));
+        add(new Written(entry, 0, 0, 0, UNKNOWN, 0));
     }
 
     private void add(Written written) {
@@ -118,11 +127,11 @@ final class UnreplicatedWrites {
      *
      * @return the restamped entries
      */
-    List<Entry> setRight(HybridClock clock, long latest) {
+    List<Entry> setRight(HybridClock clock, long latest, long origin) {
         List<Entry> restamped = new ArrayList<>();
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
-                Written right = wrong.setRight(clock, latest);
+                Written right = wrong.setRight(clock, latest, origin);
                 entries.remove(wrong.entry);
                 add(right);
                 restamped.add(right.entry);

@@ -1,0 +1,63 @@
+package dev.hearsay.core.state;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Prng;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * States that some versions of one entry were stamped too late. All of it is encoded in the key of an entry of kind
+ * {@link StateKind#CORRECTION}, so it also applies as a tombstone.
+ *
+ * @param wrong the stamp of the last such version
+ * @param right the stamp that it should have had
+ * @param origins for each {@linkplain Entry#origin origin} concerned, its last wrong stamp
+ */
+record Correction(long wrong, long right, Map<Long, Long> origins) {
+    private static final int HEAD_BYTES = 3 * Long.BYTES;
+    private static final int ORIGIN_BYTES = 2 * Long.BYTES;
+
+    /** Returns whether this applies to that version of its entry. */
+    boolean covers(Entry version) {
+        return version.stamp() > right && version.stamp() <= origins.getOrDefault(version.origin(), 0L);
+    }
+
+    /** Returns the id under which this is shared, as a correction of {@code subject}. */
+    EntryId id(EntryId subject) {
+        ByteBuffer key = ByteBuffer.allocate(HEAD_BYTES + origins.size() * ORIGIN_BYTES);
+        long hash = Fnv.bytes(Fnv.octet(Fnv.START, subject.kind()), subject.key());
+        key.putLong(Prng.mix(Fnv.number(hash, subject.owner(), Long.BYTES)));
+        key.putLong(wrong).putLong(right);
+        origins.forEach((origin, last) -> key.putLong(origin).putLong(last));
+        return EntryId.first(StateKind.CORRECTION, subject.collection(), Bytes.adopt(key.array()));
+    }
+
+    /** Returns an id before those of all corrections of {@code subject}. */
+    static EntryId first(EntryId subject) {
+        return new Correction(0, 0, Map.of()).id(subject);
+    }
+
+    /** Returns an id after those of all corrections of {@code subject}. */
+    static EntryId behind(EntryId subject) {
+        return new Correction(-1, 0, Map.of()).id(subject);
+    }
+
+    /** Decodes an id of kind {@link StateKind#CORRECTION}; null if its key is malformed. */
+    static @Nullable Correction of(EntryId id) {
+        int rest = id.key().length() - HEAD_BYTES;
+        if (rest <= 0 || rest % ORIGIN_BYTES != 0) {
+            return null;
+        }
+        ByteBuffer key = ByteBuffer.wrap(id.key().toArray()).position(Long.BYTES);
+        long wrong = key.getLong();
+        long right = key.getLong();
+        Map<Long, Long> origins = new LinkedHashMap<>();
+        while (key.hasRemaining()) {
+            origins.put(key.getLong(), Math.min(wrong, key.getLong()));
+        }
+        return new Correction(wrong, right, origins);
+    }
+}
