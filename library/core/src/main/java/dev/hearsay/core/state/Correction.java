@@ -20,9 +20,14 @@ record Correction(long wrong, long right, Map<Long, Long> origins) {
     private static final int HEAD_BYTES = 3 * Long.BYTES;
     private static final int ORIGIN_BYTES = 2 * Long.BYTES;
 
+    /** As many origins as fit into a key. */
+    static final int MAX_ORIGINS = (EntryId.MAX_KEY_BYTES - HEAD_BYTES) / ORIGIN_BYTES;
+
     /** Returns whether this applies to that version of its entry. */
     boolean covers(Entry version) {
-        return version.stamp() > right && version.stamp() <= origins.getOrDefault(version.origin(), 0L);
+        return version.stamp() > right
+                && version.stamp() <= wrong
+                && version.issued() <= origins.getOrDefault(version.origin(), 0L);
     }
 
     /** Returns the id under which this is shared, as a correction of {@code subject}. */

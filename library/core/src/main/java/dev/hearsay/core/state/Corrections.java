@@ -2,9 +2,9 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Bytes;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,44 +17,32 @@ import org.jspecify.annotations.Nullable;
  * long as the version that it protects, and becomes a tombstone once the entry is written after the wrong stamp.
  */
 final class Corrections {
-    /** How many origins are remembered, and how many a correction names. Guesses. */
-    private static final int MAX_REMEMBERED = 64;
-
-    private static final int MAX_NAMED = 8;
-
     /** Corrections may fill the state up to this share of its limits, well before tombstones are dropped early. */
     private static final double MAX_FILL = 0.8;
 
     private final StateContext context;
     private final VersionOrder order;
     private final OtherClocks others;
+    private final Origins seen;
 
-    /** For each origin, its greatest stamp that another origin has overwritten here. The most recent is last. */
-    private final Map<Long, Long> overwritten = new LinkedHashMap<>(0, 0.75f, true);
-
-    Corrections(StateContext context, VersionOrder order, OtherClocks others) {
+    Corrections(StateContext context, VersionOrder order, OtherClocks others, Origins seen) {
         this.context = context;
         this.order = order;
         this.others = others;
+        this.seen = seen;
     }
 
-    /** Notes that a version has replaced {@code before}, which a copy of some store may still hold. */
-    void onReplaced(@Nullable Entry before, Entry entry) {
-        if (before != null && before.origin() != entry.origin() && isData(entry)) {
-            overwritten.merge(before.origin(), before.stamp(), Math::max);
-            if (overwritten.size() > MAX_REMEMBERED) {
-                overwritten.remove(overwritten.keySet().iterator().next());
-            }
-        }
+    /** Returns the corrections to write when {@code entry} replaces {@code before}, in case its stamp is the lesser. */
+    List<Entry> forOvertaking(@Nullable Entry before, Entry entry, long now) {
+        return before != null && isData(entry) && before.stamp() > entry.stamp() && !order.supersedes(entry, before)
+                ? correct(before, entry, entry.stamp() - 1, entry.stamp(), now)
+                : List.of();
     }
 
-    /** Returns the corrections to write before an own write that replaces {@code before}. */
+    /** Returns the existing corrections that an own write ends, renews or gives another expiry. */
     List<Entry> forWrite(@Nullable Entry before, Entry entry, long now) {
         if (before == null || !isData(entry)) {
             return List.of();
-        }
-        if (before.stamp() > entry.stamp() && !order.supersedes(entry, before)) {
-            return correct(before, entry, entry.stamp() - 1, entry.stamp(), now);
         }
         List<Entry> changed = new ArrayList<>(0);
         for (Entry known : order.corrections(before.stamp() < entry.stamp() ? before : entry)) {
@@ -67,33 +55,40 @@ final class Corrections {
         return changed;
     }
 
-    /** Returns the corrections to write before a version is replaced by itself with a stamp up to {@code latest}. */
-    List<Entry> forRestamp(@Nullable Entry wrong, Entry right, long latest, long now) {
+    /**
+     * Returns the corrections to write before a version is restamped.
+     *
+     * @param since the write may have replaced a version of any origin that has issued a later stamp
+     */
+    List<Entry> forRestamp(@Nullable Entry wrong, Entry right, long since, long now) {
         return wrong != null && isData(right) && wrong.stamp() > right.stamp()
-                ? correct(wrong, right, right.stamp(), latest, now)
+                ? correct(wrong, right, right.stamp(), since, now)
                 : List.of();
     }
 
-    /** @param latest the origins of greater stamps had wrong clocks */
-    private List<Entry> correct(Entry before, Entry entry, long right, long latest, long now) {
-        Map<Long, Long> origins = new LinkedHashMap<>();
-        origins.put(before.origin(), before.stamp());
-        long wrong = before.stamp();
+    private List<Entry> correct(Entry before, Entry entry, long right, long since, long now) {
+        // Sorted, so that members which correct the same version mostly write the same id.
+        Map<Long, Long> origins = new TreeMap<>();
+        long wrong = before.issued();
+        origins.put(before.origin(), wrong);
         for (Entry known : order.corrections(entry)) {
             // What ranked below the replaced version has to rank below its successor.
             Correction earlier = VersionOrder.read(known);
-            wrong = Math.max(wrong, earlier.wrong());
-            earlier.origins().forEach((origin, last) -> name(origins, origin, last));
-        }
-        overwritten.forEach((origin, last) -> {
-            if (last > latest) {
-                name(origins, origin, Math.min(last, before.stamp()));
+            if (earlier.right() > since && earlier.right() <= before.stamp() && !earlier.covers(before)) {
+                wrong = Math.max(wrong, earlier.wrong());
+                earlier.origins().forEach((origin, last) -> name(origins, origin, last));
             }
-        });
+        }
+        long owner = entry.id().owner();
+        for (long origin : seen.after(since)) {
+            if (owner == 0 || Origins.isOf(owner, origin)) {
+                name(origins, origin, Math.min(seen.last(origin), before.stamp()));
+            }
+        }
         // The present origin may still issue such stamps, and so may earlier releases, which never change theirs.
         origins.keySet()
                 .removeIf(origin -> origin == context.origin()
-                        || (others.includeEarlierRelease(now) && !context.wasOrigin(origin)));
+                        || (others.includeEarlierRelease(now) && !Origins.isOf(context.replica(), origin)));
         if (origins.isEmpty() || isCrowded()) {
             return List.of();
         }
@@ -102,7 +97,7 @@ final class Corrections {
     }
 
     private static void name(Map<Long, Long> origins, long origin, long last) {
-        if (origins.size() < MAX_NAMED || origins.containsKey(origin)) {
+        if (origins.size() < Correction.MAX_ORIGINS || origins.containsKey(origin)) {
             origins.merge(origin, last, Math::max);
         }
     }

@@ -18,7 +18,8 @@ import java.nio.ByteBuffer;
  * @param writer the replica that wrote this
  * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
  * @param value empty in a tombstone
- * @param extra the stamp's origin if that is not the writer, and then fields of later releases, which this one only keeps
+ * @param extra the stamp's origin and first value, if they differ from writer and stamp. Fields of later releases may
+ *     follow, which this one keeps without understanding them
  * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
  */
 public record Entry(
@@ -52,7 +53,7 @@ public record Entry(
 
     /** Returns the tombstone that replaces this version after its expiry. Every member computes the same one. */
     Entry buried() {
-        return deletedAt(Math.max(over(), stamp + 1), writer | 1).from(origin());
+        return deletedAt(Math.max(over(), stamp + 1), writer | 1).from(this);
     }
 
     /**
@@ -83,38 +84,58 @@ public record Entry(
     Entry endedAt(long when, long by, long origin) {
         return stamp > when
                 ? tombstone(id, when, by).from(origin)
-                : deletedAt(when, by).from(origin());
+                : deletedAt(when, by).from(this);
     }
 
     /**
      * Returns this entry as if it had been written at {@code when}, with its expiry moved back by
      * {@code earlierMillis}.
      */
-    Entry stamped(long when, long earlierMillis, long origin) {
+    Entry stamped(long when, long earlierMillis) {
         long version = stamp < time && stamp <= when ? stamp : when;
         long ends = expires == 0 ? 0 : Math.max(1, expires - earlierMillis);
-        return sealed(id, version, deleted, when, writer, ends, value).from(version == stamp ? origin() : origin);
+        return sealed(id, version, deleted, when, writer, ends, value).from(this);
     }
 
     /**
-     * Identifies the clock that issued the stamp. The stamps of one origin only grow: a process starts with its replica
-     * number, and takes a new origin when it sets its hybrid clock back.
+     * Identifies the clock that {@linkplain #issued issued} this version's stamp. The stamps of one origin only grow: a
+     * process starts with its replica number, and takes a new origin when it sets its hybrid clock back.
      */
     long origin() {
-        return extra.length() < Long.BYTES
-                ? writer
-                : ByteBuffer.wrap(extra.toArray()).getLong();
+        return extraField(0, writer);
     }
 
-    /** Returns this new version with that {@link #origin}, if its kind needs one. */
+    /** Returns the stamp that this version had before any restamping. */
+    long issued() {
+        return extraField(Long.BYTES, stamp);
+    }
+
+    private long extraField(int at, long otherwise) {
+        return extra.length() < at + Long.BYTES
+                ? otherwise
+                : ByteBuffer.wrap(extra.toArray()).getLong(at);
+    }
+
+    /** Returns this new entry with that {@link #origin}. */
     Entry from(long origin) {
-        if (origin == origin() || !StateKind.isData(id.kind())) {
+        return from(origin, stamp);
+    }
+
+    /** Returns this new entry with the origin and first stamp of the version that it deletes or restamps. */
+    Entry from(Entry version) {
+        return from(version.origin(), version.issued());
+    }
+
+    private Entry from(long origin, long issued) {
+        if ((origin == writer && issued == stamp) || !StateKind.isData(id.kind())) {
             return this;
         }
-        Bytes named =
-                Bytes.adopt(ByteBuffer.allocate(Long.BYTES).putLong(origin).array());
-        long sealed = hash(id, stamp, deleted, time, writer, expires, value, named);
-        return new Entry(id, stamp, deleted, time, writer, expires, value, named, sealed);
+        ByteBuffer fields = issued == stamp
+                ? ByteBuffer.allocate(Long.BYTES).putLong(origin)
+                : ByteBuffer.allocate(2 * Long.BYTES).putLong(origin).putLong(issued);
+        Bytes added = Bytes.adopt(fields.array());
+        long sealed = hash(id, stamp, deleted, time, writer, expires, value, added);
+        return new Entry(id, stamp, deleted, time, writer, expires, value, added, sealed);
     }
 
     /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */

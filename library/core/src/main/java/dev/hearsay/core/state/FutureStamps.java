@@ -22,10 +22,22 @@ final class FutureStamps {
     /** Hashes of the versions that gave way. */
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
+    /** Covers the versions that were replaced here, and those that were here when the clock was last set back. */
+    private final Origins seen = new Origins();
+
     FutureStamps(StateContext context, OtherClocks others) {
         this.clock = context.clock();
         this.skewMillis = context.config().skewNanos() / 1_000_000;
         this.others = others;
+    }
+
+    Origins seen() {
+        return seen;
+    }
+
+    /** Returns whether some members cannot read a {@link Correction}. */
+    boolean hasEarlierRelease(long now) {
+        return others.includeEarlierRelease(now);
     }
 
     /** Returns the greatest acceptable stamp: the wall time plus the allowed skew. */
@@ -50,16 +62,22 @@ final class FutureStamps {
      */
     boolean yields(Entry known, Entry entry, long now) {
         return canGoNow(known, now)
-                && (isAfterSetBack(entry)
+                && (isAfterSetBack(entry, now)
                         || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT));
     }
 
-    private boolean isAfterSetBack(Entry entry) {
-        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()));
+    /** An old version from a wrong clock has such a stamp too, but its origin is known to have got further. */
+    private boolean isAfterSetBack(Entry entry, long now) {
+        boolean old = StateKind.isData(entry.id().kind())
+                && (entry.issued() != entry.stamp() || entry.stamp() <= seen.last(entry.origin()));
+        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt())) && (!old || hasEarlierRelease(now));
     }
 
-    /** Remembers {@code before} if it was replaced by a lesser stamp. */
+    /** Remembers {@code before} if it was replaced by another origin, or by a lesser stamp. */
     void replaced(@Nullable Entry before, Entry entry) {
+        if (before != null && before.origin() != entry.origin()) {
+            seen.note(before);
+        }
         if (before != null && before.stamp() > entry.stamp()) {
             gaveWay.add(before.hash());
             if (gaveWay.size() > MAX_REMEMBERED) {

@@ -23,8 +23,8 @@ final class Merging {
         TAKEN,
         /** The table already had this version or a greater one. */
         KNOWN,
-        /** It has the greater stamp, but a {@link Correction} ranks it below the table's version. */
-        CORRECTED,
+        /** A {@link Correction} ranks it below the table's version, but members of an earlier release prefer it. */
+        DISPUTED,
         /** It was deleted or expired before the horizon. */
         OVER,
         /** It is stamped ahead of the clock, and a later write with a lesser stamp has replaced it. */
@@ -132,22 +132,27 @@ final class Merging {
             return Outcome.KNOWN;
         }
         Reason wrong = wrong(entry, now);
-        if ((wrong == null || wrong == Reason.AHEAD) && future.givesWay(entry, now)) {
-            return Outcome.GAVE_WAY;
+        Entry known = table.find(entry.id());
+        if (wrong == null || wrong == Reason.AHEAD) {
+            if (known != null && order.demotes(entry, known) && !future.hasEarlierRelease(now)) {
+                return Outcome.KNOWN;
+            }
+            if (future.givesWay(entry, now)) {
+                return Outcome.GAVE_WAY;
+            }
         }
         if (wrong != null) {
             quarantine(entry, wrong, out);
             refusals++;
             return Outcome.REFUSED;
         }
-        Entry known = table.find(entry.id());
         if (known != null && isInferred(entry, known, now)) {
             counters.count(Counter.STATE_FORGOTTEN);
             return Outcome.KNOWN;
         }
         boolean lesser = known != null && !order.supersedes(entry, known) && !isInferred(known, entry, now);
         if (known != null && lesser && !future.yields(known, entry, now)) {
-            return entry.supersedes(known) ? Outcome.CORRECTED : Outcome.KNOWN;
+            return order.demotes(entry, known) ? Outcome.DISPUTED : Outcome.KNOWN;
         }
         if (known == null && entry.over() <= horizon) {
             return Outcome.OVER;

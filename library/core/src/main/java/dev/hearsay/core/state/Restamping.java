@@ -64,10 +64,12 @@ final class Restamping {
         others.tell(now, out);
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
         clock.restart();
-        List<Entry> restamped = unreplicated.setRight(clock, latest, context.origin());
-        restamped.forEach(entry -> corrections.onReplaced(table.find(entry.id()), entry));
-        for (Entry entry : restamped) {
-            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, latest, now)) {
+        table.entries().values().forEach(future.seen()::note);
+        List<UnreplicatedWrites.Restamped> restamped = unreplicated.setRight(clock, latest);
+        for (UnreplicatedWrites.Restamped write : restamped) {
+            Entry entry = write.entry();
+            long since = write.overAhead() ? entry.stamp() : latest;
+            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, since, now)) {
                 unreplicated.wrote(null, correction, now, clock);
                 put(correction, now, out);
             }
@@ -91,7 +93,7 @@ final class Restamping {
         clock.witness(after);
         put(
                 before == null
-                        ? back.deletedAt(after, back.writer()).from(back.origin())
+                        ? back.deletedAt(after, back.writer()).from(back)
                         : before.again(after, before.writer()).from(context.origin()),
                 now,
                 out);

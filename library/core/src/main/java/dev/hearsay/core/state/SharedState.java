@@ -76,7 +76,7 @@ public final class SharedState {
         tombstones =
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
-        corrections = new Corrections(context, merging.order(), clocks);
+        corrections = new Corrections(context, merging.order(), clocks, future.seen());
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
         deferred = new DeferredEntries(context, future, merging.order(), unreplicated, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
@@ -193,7 +193,7 @@ public final class SharedState {
         for (Entry entry : entries) {
             Entry before = table.find(entry.id());
             put(corrections.forWrite(before, entry, now), now, out);
-            corrections.onReplaced(before, entry);
+            put(corrections.forOvertaking(before, entry, now), now, out);
             unreplicated.wrote(before, entry, now, clock);
             merging.put(entry, out);
             spreading.spread(entry, 0, now, out);
@@ -224,8 +224,7 @@ public final class SharedState {
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
-        } else if (outcome == Outcome.CORRECTED && clocks.includeEarlierRelease(now)) {
-            // Such a member gives this version up only for a greater stamp.
+        } else if (outcome == Outcome.DISPUTED) {
             unreplicated.replaced(before);
             restamping.stand(before, entry, now, out);
         } else if (outcome == Outcome.REFUSED && hidesOwnFacts(entry, before, now)) {
@@ -260,7 +259,7 @@ public final class SharedState {
             restamping.stand(before, entry, now, out);
             return;
         }
-        corrections.onReplaced(before, entry);
+        put(corrections.forOvertaking(before, entry, now), now, out);
         spreading.spread(entry, hops, now, out);
         if (entry.id().kind() == StateKind.FACT) {
             put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);

@@ -12,9 +12,4 @@ record StateContext(StateConfig config, long replica, StateTable table, HybridCl
     long origin() {
         return replica + clock.restarts();
     }
-
-    /** Returns whether this process has issued stamps under that origin before the present one. */
-    boolean wasOrigin(long origin) {
-        return Long.compareUnsigned(origin - replica, clock.restarts()) < 0;
-    }
 }

@@ -29,7 +29,7 @@ final class UnreplicatedWrites {
      */
     private record Written(Entry entry, long after, long first, long previous, long at, long wallMillis) {
         /** Returns this write with the stamp that it would have had if the clock had been right. */
-        Written setRight(HybridClock clock, long latest, long origin) {
+        Written setRight(HybridClock clock, long latest) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
             // Members take a wrong stamp once their clocks have come close enough to it.
@@ -37,9 +37,16 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {after, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            return new Written(entry.stamped(when, error, origin), after, first, previous, at, clock.wallMillis(at));
+            return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at));
         }
     }
+
+    /**
+     * A write with its corrected stamp.
+     *
+     * @param overAhead whether it replaced a version that was ahead too, so that its predecessors' stamps are unknown
+     */
+    record Restamped(Entry entry, boolean overAhead) {}
 
     /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
     private NavigableMap<Entry, Written> entries = new TreeMap<>(BY_TIME);
@@ -127,14 +134,14 @@ final class UnreplicatedWrites {
      *
      * @return the restamped entries
      */
-    List<Entry> setRight(HybridClock clock, long latest, long origin) {
-        List<Entry> restamped = new ArrayList<>();
+    List<Restamped> setRight(HybridClock clock, long latest) {
+        List<Restamped> restamped = new ArrayList<>();
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
-                Written right = wrong.setRight(clock, latest, origin);
+                Written right = wrong.setRight(clock, latest);
                 entries.remove(wrong.entry);
                 add(right);
-                restamped.add(right.entry);
+                restamped.add(new Restamped(right.entry, right.after > latest));
             }
         }
         return restamped;

@@ -50,11 +50,16 @@ final class VersionOrder {
         return order == 0 ? version.supersedes(other) : order > 0;
     }
 
+    /** Returns whether {@code version} loses to {@code other} only because of a correction. */
+    boolean demotes(Entry version, Entry other) {
+        return version.stamp() <= reach && version.supersedes(other) && !supersedes(version, other);
+    }
+
     private Rank rank(Entry version) {
         Rank least = new Rank(version.stamp(), version.deleted() ? Tie.DELETION : Tie.VALUE);
         for (Entry entry : corrections(version)) {
             Correction correction = read(entry);
-            boolean deletesLast = version.deleted() && version.stamp() == correction.wrong();
+            boolean deletesLast = version.deleted() && version.issued() == correction.wrong();
             Rank corrected = new Rank(correction.right(), deletesLast ? Tie.CORRECTED_DELETION : Tie.CORRECTED);
             if (correction.covers(version) && corrected.compareTo(least) < 0) {
                 least = corrected;

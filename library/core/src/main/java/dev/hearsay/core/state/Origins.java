@@ -1,0 +1,46 @@
+package dev.hearsay.core.state;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A version vector: the last stamp of each {@linkplain Entry#origin origin}, among the versions noted. After clocks were
+ * set back, it tells an old version with a wrong stamp from a new one.
+ */
+final class Origins {
+    /** Above this many origins, the half with the oldest stamps is forgotten. A guess. */
+    private static final int MAX_SIZE = 256;
+
+    private final Map<Long, Long> last = new HashMap<>();
+
+    /** Returns whether an origin belongs to the process with that replica number, from which it counts up. */
+    static boolean isOf(long replica, long origin) {
+        return Long.compareUnsigned(origin - replica, Integer.MAX_VALUE) < 0;
+    }
+
+    void note(Entry version) {
+        if (StateKind.isData(version.id().kind())) {
+            last.merge(version.origin(), version.issued(), Math::max);
+        }
+        if (last.size() > MAX_SIZE) {
+            after(0).stream().skip(MAX_SIZE / 2).forEach(last::remove);
+        }
+    }
+
+    /** Returns the last stamp of an origin; 0 if none is known. */
+    long last(long origin) {
+        return last.getOrDefault(origin, 0L);
+    }
+
+    /** Returns the origins that have issued a greater stamp, the latest first. */
+    List<Long> after(long stamp) {
+        return last.entrySet().stream()
+                .filter(each -> each.getValue() > stamp)
+                .sorted(Map.Entry.<Long, Long>comparingByValue()
+                        .thenComparing(Map.Entry.comparingByKey())
+                        .reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+}
