@@ -48,7 +48,8 @@ public final class Catalog {
         }
     }
 
-    private record Provider(Host host, TreePMap<String, ServiceInstance> instances) {}
+    /** @param process the writer of the facts that these instances come from */
+    private record Provider(long process, Host host, TreePMap<String, ServiceInstance> instances) {}
 
     private final NodeLoop loop;
     private final Consumer<Set<String>> onChange;
@@ -166,7 +167,7 @@ public final class Catalog {
         if (host == null || (instances.isEmpty() && host.checks.size() == 1)) {
             return providers.remove(member) != null;
         }
-        providers.put(member, new Provider(host, instances));
+        providers.put(member, new Provider(process(member, entries), host, instances));
         return otherHost;
     }
 
@@ -194,7 +195,10 @@ public final class Catalog {
         ClusterMember member = ApiConversion.toApi(known);
         CheckState health = health(member);
         Provider before = providers.get(name);
-        boolean back = before == null || (before.host.leaving() && health.status() == HealthStatus.PASSING);
+        // The facts of an earlier process can return when a wrong clock is corrected.
+        boolean back = before == null
+                || before.process != process(name, entries)
+                || (before.host.leaving() && health.status() == HealthStatus.PASSING);
         if (back && !confirmed(known, entries)) {
             return null;
         }
@@ -205,6 +209,11 @@ public final class Catalog {
         ServiceFact own = fact(name, Services.WHOLE_MEMBER, entries);
         return new Host(
                 known.address().host(), member.tags(), concat(List.of(health), own == null ? List.of() : own.checks()));
+    }
+
+    private static long process(String member, NavigableMap<EntryId, Entry> entries) {
+        Entry boot = entries.get(EntryId.first(StateKind.FACT, member));
+        return boot == null ? 0 : boot.writer();
     }
 
     /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
