@@ -21,6 +21,7 @@ final class RandomOperations {
 
     private final Dice dice;
     private final int members;
+    private final boolean stores;
     private final Tempo tempo;
     private final Set<Kind> avoided;
     private final List<Object> faults = new ArrayList<>();
@@ -44,6 +45,7 @@ final class RandomOperations {
     RandomOperations(Dice dice, int members, boolean stores, Tempo tempo, Set<Kind> avoided) {
         this.dice = dice;
         this.members = members;
+        this.stores = stores;
         this.tempo = tempo;
         this.avoided = avoided;
         offer(12, this::rollingRestart, Kind.START);
@@ -68,7 +70,7 @@ final class RandomOperations {
         offer(4, () -> add("drop-connections", one()).remove("for"), Kind.DROPPED_CONNECTIONS);
         offer(1, () -> brief("slow", keys("who", one(), "by", dice.spread(50, 20_000) + "us"), 60_000), Kind.SLOW);
         offer(1, () -> add("drift", keys("who", one(), "by", sign() + dice.spread(1, 100) + " ppm")), Kind.DRIFT);
-        offer(4, () -> add("set-clock", keys("who", one(), "by", sign() + dice.spread(1, 3_600) + "s")), Kind.CLOCK);
+        offer(4, this::setClock, Kind.CLOCK);
         offer(3, () -> brief("reject-tasks", some(), 20_000), Kind.REJECTED_TASKS);
         offer(3, () -> brief("delay-tasks", keys("who", some(), "by", dice.millis(1, 5_000)), 60_000), Kind.SLOW_TASKS);
     }
@@ -273,6 +275,19 @@ final class RandomOperations {
     private void restore() {
         lasting = dice.spread(100, 60_000);
         add("restore", keys("who", some(), "copied-at", Dice.millis(Math.max(0, at - tempo.span(dice)))));
+    }
+
+    /** One machine has the wrong time, or all that share a time server. A store may be copied meanwhile. */
+    private void setClock() {
+        String who = named(dice.chance(70) ? 1 : dice.between(1, members));
+        add("set-clock", keys("who", who, "by", sign() + dice.spread(1, 3_600) + "s"));
+        if (stores && Collections.disjoint(avoided, List.of(Kind.START, Kind.CRASH)) && losesDisks(50)) {
+            String copiedAt = Dice.millis(at + lasting * dice.between(0, 100) / 100);
+            faults.add(keys(
+                    "at", Dice.millis(at + lasting + tempo.span(dice)),
+                    "for", dice.millis(100, 60_000),
+                    "restore", keys("who", "n" + namedFrom, "copied-at", copiedAt)));
+        }
     }
 
     /** A supervisor kills a process that is leaving, and starts the next one. */
