@@ -9,6 +9,7 @@ import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,10 +61,12 @@ final class StorePool implements AutoCloseable {
     void start(int member, String jar, int hoursAgo) throws IOException {
         List<String> under = new ArrayList<>();
         if (hoursAgo > 0) {
+            setClock(member, hoursAgo);
             under.addAll(List.of(
                     "env",
                     "LD_PRELOAD=" + faketime,
-                    "FAKETIME=-" + hoursAgo + "h",
+                    "FAKETIME_TIMESTAMP_FILE=" + clock(member),
+                    "FAKETIME_CACHE_DURATION=1",
                     "FAKETIME_DONT_FAKE_MONOTONIC=1",
                     "FAKETIME_FORCE_MONOTONIC_FIX=0"));
         }
@@ -77,7 +80,17 @@ final class StorePool implements AutoCloseable {
                 AgentProcess.startHearsayUnder(under, "n" + member, network + member, flags.toArray(String[]::new)));
     }
 
-    private Path store(int member) {
+    /** Sets the clock of a member that was started in the past. It takes effect within a few seconds. */
+    void setClock(int member, int hoursAgo) throws IOException {
+        Path next = Files.writeString(folder.resolve("next-clock"), "-" + hoursAgo + "h\n");
+        Files.move(next, clock(member), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path clock(int member) {
+        return folder.resolve("n" + member + ".clock");
+    }
+
+    Path store(int member) {
         return folder.resolve("n" + member + ".db");
     }
 

@@ -22,14 +22,14 @@ final class Corrections {
 
     private final StateContext context;
     private final VersionOrder order;
-    private final OtherClocks others;
+    private final FutureStamps future;
     private final Origins seen;
 
-    Corrections(StateContext context, VersionOrder order, OtherClocks others, Origins seen) {
+    Corrections(StateContext context, VersionOrder order, FutureStamps future) {
         this.context = context;
         this.order = order;
-        this.others = others;
-        this.seen = seen;
+        this.future = future;
+        this.seen = future.seen();
     }
 
     /** Returns the corrections to write when {@code entry} replaces {@code before}, in case its stamp is the lesser. */
@@ -66,6 +66,7 @@ final class Corrections {
                 : List.of();
     }
 
+    /** @param since the origins of later stamps are named too */
     private List<Entry> correct(Entry before, Entry entry, long right, long since, long now) {
         // Sorted, so that members which correct the same version mostly write the same id.
         Map<Long, Long> origins = new TreeMap<>();
@@ -74,7 +75,9 @@ final class Corrections {
         for (Entry known : order.corrections(entry)) {
             // What ranked below the replaced version has to rank below its successor.
             Correction earlier = VersionOrder.read(known);
-            if (earlier.right() > since && earlier.right() <= before.stamp() && !earlier.covers(before)) {
+            if (earlier.right() > Math.min(since, future.latest(now))
+                    && earlier.right() <= before.stamp()
+                    && !earlier.covers(before)) {
                 wrong = Math.max(wrong, earlier.wrong());
                 earlier.origins().forEach((origin, last) -> name(origins, origin, last));
             }
@@ -88,7 +91,7 @@ final class Corrections {
         // The present origin may still issue such stamps, and so may earlier releases, which never change theirs.
         origins.keySet()
                 .removeIf(origin -> origin == context.origin()
-                        || (others.includeEarlierRelease(now) && !Origins.isOf(context.replica(), origin)));
+                        || (future.hasEarlierRelease(now) && !Origins.isOf(context.replica(), origin)));
         if (origins.isEmpty() || isCrowded()) {
             return List.of();
         }

@@ -39,6 +39,9 @@ final class DeferredEntries {
      */
     private final Map<EntryId, Long> earlyStamps = new TreeMap<>();
 
+    /** How far the origins of the waiting entries had got before this process began. */
+    private final Origins stored = new Origins();
+
     private long since;
 
     DeferredEntries(
@@ -64,6 +67,7 @@ final class DeferredEntries {
     boolean waits(Entry entry, boolean own, long now) {
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
+            stored.note(entry);
             waiting.put(entry.id(), new Waiting(entry, own));
         }
         return ahead;
@@ -75,8 +79,8 @@ final class DeferredEntries {
         if (later == null || !later.entry.supersedes(version) || future.isAhead(version, now)) {
             return false;
         }
-        if (version.intact() && order.supersedes(version, later.entry)) {
-            // The stored stamp was wrong, and its correction may be gone before the clock reaches it.
+        // Members state their facts again after a wrong clock. A correction may be gone before the clock catches up.
+        if (version.intact() && (version.id().kind() == StateKind.FACT || order.supersedes(version, later.entry))) {
             waiting.remove(version.id());
             earlyStamps.remove(version.id());
             return false;
@@ -84,10 +88,10 @@ final class DeferredEntries {
         // Once the table has a new version, a greater one may have overwritten that.
         if (context.table().find(version.id()) == null
                 && version.stamp() > HybridClock.at(context.clock().wallMillis(now) + SYNCHRONIZED_MILLIS)
-                && version.stamp() <= future.latest(since)) {
+                && (version.stamp() <= future.latest(since) || future.isAlmostAhead(version, now))) {
             earlyStamps.merge(version.id(), version.stamp(), Math::max);
         }
-        return !isNew(version);
+        return !isNew(version, now);
     }
 
     /** Returns the deferred entries. */
@@ -106,7 +110,7 @@ final class DeferredEntries {
         for (Waiting each : due) {
             waiting.remove(each.entry.id());
             Entry known = table.find(each.entry.id());
-            Entry newer = known != null && order.supersedes(each.entry, known) && isNew(known) ? known : null;
+            Entry newer = known != null && order.supersedes(each.entry, known) && isNew(known, now) ? known : null;
             earlyStamps.remove(each.entry.id());
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);
             if (newer != null) {
@@ -119,9 +123,10 @@ final class DeferredEntries {
     }
 
     /** Returns whether the entry was written since this process began. */
-    private boolean isNew(Entry known) {
+    private boolean isNew(Entry known, long now) {
         return known.writer() == context.replica()
                 || (!predecessors.contains(known.writer())
+                        && (!stored.includes(known) || future.hasEarlierRelease(now))
                         && known.stamp() > earlyStamps.getOrDefault(known.id(), 0L)
                         && known.stamp() > HybridClock.at(context.clock().wallMillis(since)));
     }

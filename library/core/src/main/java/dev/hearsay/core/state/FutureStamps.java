@@ -15,6 +15,9 @@ final class FutureStamps {
     /** How many versions that gave way are remembered. Beyond that, the oldest is forgotten. */
     private static final int MAX_REMEMBERED = 1 << 16;
 
+    /** The last sixth of the allowed skew counts as almost ahead: 10 s by default, or several comparisons. */
+    private static final int MARGIN_DIVISOR = 6;
+
     private final HybridClock clock;
     private final long skewMillis;
     private final OtherClocks others;
@@ -51,6 +54,15 @@ final class FutureStamps {
         return entry.stamp() > latest || entry.time() > latest;
     }
 
+    /**
+     * Returns whether data is ahead, or has only just ceased to be. That is when members pass on the old versions of a
+     * wrong clock.
+     */
+    boolean isAlmostAhead(Entry entry, long now) {
+        return StateKind.isData(entry.id().kind())
+                && entry.time() > latest(now) - HybridClock.at(skewMillis / MARGIN_DIVISOR);
+    }
+
     /** Returns whether a version is ahead of this node's clock, but not of the clocks of most members. */
     boolean isAheadOnlyHere(Entry entry, long now) {
         return isAhead(entry, now) && entry.time() <= latest(now) + HybridClock.at(Math.max(0, -others.ahead(now)));
@@ -61,16 +73,21 @@ final class FutureStamps {
      * any other process, which most members believe. A member that runs states its facts again.
      */
     boolean yields(Entry known, Entry entry, long now) {
-        return canGoNow(known, now)
-                && (isAfterSetBack(entry, now)
-                        || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT));
+        if (!canGoNow(known, now)) {
+            return false;
+        }
+        if (isAlmostAhead(entry, now)) {
+            // It would look new when it is sent again.
+            seen.note(entry);
+        }
+        return isAfterSetBack(entry, now)
+                || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT);
     }
 
-    /** An old version from a wrong clock has such a stamp too, but its origin is known to have got further. */
+    /** An old version from a wrong clock has such a stamp too. Earlier releases give no way to tell. */
     private boolean isAfterSetBack(Entry entry, long now) {
-        boolean old = StateKind.isData(entry.id().kind())
-                && (entry.issued() != entry.stamp() || entry.stamp() <= seen.last(entry.origin()));
-        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt())) && (!old || hasEarlierRelease(now));
+        return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()))
+                && (!seen.includes(entry) || hasEarlierRelease(now));
     }
 
     /** Remembers {@code before} if it was replaced by another origin, or by a lesser stamp. */

@@ -1,8 +1,8 @@
 package dev.hearsay.core.state;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A version vector: the last stamp of each {@linkplain Entry#origin origin}, among the versions noted. After clocks were
@@ -12,7 +12,7 @@ final class Origins {
     /** Above this many origins, the half with the oldest stamps is forgotten. A guess. */
     private static final int MAX_SIZE = 256;
 
-    private final Map<Long, Long> last = new HashMap<>();
+    private final Map<Long, Long> last = new TreeMap<>();
 
     /** Returns whether an origin belongs to the process with that replica number, from which it counts up. */
     static boolean isOf(long replica, long origin) {
@@ -26,6 +26,12 @@ final class Origins {
         if (last.size() > MAX_SIZE) {
             after(0).stream().skip(MAX_SIZE / 2).forEach(last::remove);
         }
+    }
+
+    /** Returns whether a version is known not to be new: it was restamped, or its origin had got at least as far. */
+    boolean includes(Entry version) {
+        return StateKind.isData(version.id().kind())
+                && (version.issued() != version.stamp() || version.stamp() <= last(version.origin()));
     }
 
     /** Returns the last stamp of an origin; 0 if none is known. */

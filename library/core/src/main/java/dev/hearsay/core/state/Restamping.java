@@ -68,8 +68,7 @@ final class Restamping {
         List<UnreplicatedWrites.Restamped> restamped = unreplicated.setRight(clock, latest);
         for (UnreplicatedWrites.Restamped write : restamped) {
             Entry entry = write.entry();
-            long since = write.overAhead() ? entry.stamp() : latest;
-            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, since, now)) {
+            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, write.since(), now)) {
                 unreplicated.wrote(null, correction, now, clock);
                 put(correction, now, out);
             }

@@ -38,6 +38,7 @@ public final class SharedState {
     private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
     private final TombstoneCollector tombstones;
     private final Corrections corrections;
+    private final DisplacedVersions displaced;
     private final Restamping restamping;
     private final DeferredEntries deferred;
     private final FutureStamps future;
@@ -76,7 +77,8 @@ public final class SharedState {
         tombstones =
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
-        corrections = new Corrections(context, merging.order(), clocks, future.seen());
+        corrections = new Corrections(context, merging.order(), future);
+        displaced = new DisplacedVersions(clock, merging.order());
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
         deferred = new DeferredEntries(context, future, merging.order(), unreplicated, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
@@ -217,10 +219,8 @@ public final class SharedState {
         counters.count(Counter.STATE_COPIES);
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
-        Entry entry = before == null ? arrived : arrived.sharingId(before);
-        // The fact of an earlier process needs an answer, or the others go on believing it.
-        boolean replaced = deferred.replaces(entry, now) && !ownFacts.isForeign(entry);
-        Outcome outcome = replaced ? Outcome.KNOWN : merging.merge(entry, now, out);
+        Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before);
+        Outcome outcome = deferred.replaces(entry, now) ? Outcome.KNOWN : merging.merge(entry, now, out);
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
@@ -255,6 +255,7 @@ public final class SharedState {
 
     private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
         unreplicated.replaced(before);
+        displaced.onTaken(before, entry);
         if (future.isBack(entry) || isOwnPredecessor(entry, before)) {
             restamping.stand(before, entry, now, out);
             return;

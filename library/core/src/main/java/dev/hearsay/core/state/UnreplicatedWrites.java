@@ -21,7 +21,7 @@ final class UnreplicatedWrites {
     /**
      * An unreplicated write.
      *
-     * @param after the stamp of the other writer's version that it replaced; 0 if there was none
+     * @param after the stamp of the other writer's version that it replaced; 0 if there was none, or {@link #UNKNOWN}
      * @param first the oldest own stamp that it replaced since the wall clock was last set forward; 0 if there was none
      * @param previous the latest own stamp that it replaced; 0 if there was none
      * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
@@ -39,14 +39,22 @@ final class UnreplicatedWrites {
             }
             return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at));
         }
+
+        /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */
+        long since(long latest) {
+            if (after == UNKNOWN) {
+                return latest;
+            }
+            return after > latest ? entry.stamp() : Long.MAX_VALUE;
+        }
     }
 
     /**
      * A write with its corrected stamp.
      *
-     * @param overAhead whether it replaced a version that was ahead too, so that its predecessors' stamps are unknown
+     * @param since it may have replaced a version of any origin that has issued a later stamp
      */
-    record Restamped(Entry entry, boolean overAhead) {}
+    record Restamped(Entry entry, long since) {}
 
     /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
     private NavigableMap<Entry, Written> entries = new TreeMap<>(BY_TIME);
@@ -68,7 +76,7 @@ final class UnreplicatedWrites {
 
     /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
-        add(new Written(entry, 0, 0, 0, UNKNOWN, 0));
+        add(new Written(entry, UNKNOWN, 0, 0, UNKNOWN, 0));
     }
 
     private void add(Written written) {
@@ -141,7 +149,7 @@ final class UnreplicatedWrites {
                 Written right = wrong.setRight(clock, latest);
                 entries.remove(wrong.entry);
                 add(right);
-                restamped.add(new Restamped(right.entry, right.after > latest));
+                restamped.add(new Restamped(right.entry, right.since(latest)));
             }
         }
         return restamped;

@@ -22,6 +22,8 @@ final class Replica {
     final Counters counters = new Counters();
     final Quarantine quarantine = new Quarantine();
     final Merging merging;
+    final OtherClocks clocks;
+    final Corrections corrections;
     final Ears out = new Ears();
     private final StateContext context;
 
@@ -68,8 +70,10 @@ final class Replica {
     Replica(long id, long aheadMillis, StateConfig config) {
         context = new StateContext(config, id, table, clock, counters);
         clock.set(DAY + aheadMillis, 0);
-        FutureStamps future = new FutureStamps(context, new OtherClocks(context, most -> most));
+        clocks = new OtherClocks(context, most -> most);
+        FutureStamps future = new FutureStamps(context, clocks);
         merging = new Merging(context, quarantine, future);
+        corrections = new Corrections(context, merging.order(), future);
     }
 
     List<Entry> write(Write write, long now) {
