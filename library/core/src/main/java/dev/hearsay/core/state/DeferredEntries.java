@@ -122,11 +122,18 @@ final class DeferredEntries {
         }
     }
 
+    /** A restamped version may have overwritten a new one in the table, so then only its origin counts. */
+    private boolean isStored(Entry version) {
+        return context.table().find(version.id()) == null
+                ? stored.includes(version)
+                : version.issued() <= stored.last(version.origin());
+    }
+
     /** Returns whether the entry was written since this process began. */
     private boolean isNew(Entry known, long now) {
         return known.writer() == context.replica()
                 || (!predecessors.contains(known.writer())
-                        && (!stored.includes(known) || future.hasEarlierRelease(now))
+                        && (!isStored(known) || future.hasEarlierRelease(now))
                         && known.stamp() > earlyStamps.getOrDefault(known.id(), 0L)
                         && known.stamp() > HybridClock.at(context.clock().wallMillis(since)));
     }

@@ -90,7 +90,7 @@ final class DeltaMutator {
 
     /** Returns a tombstone for a version. */
     Entry end(Entry known) {
-        return known.endedAt(stamp(), context.replica(), context.origin());
+        return known.endedAt(stamp(), context.replica());
     }
 
     /** Returns a stamp greater than all earlier ones. */

@@ -5,7 +5,7 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the last versions that lost to another member's, at a node whose wall clock has been set.
+ * Keeps the last versions that lost to another member's: this process's own, and all once its wall clock has been set.
  *
  * <p>A's clock is ahead when it writes a key. B deletes the key later, then its clock jumps ahead too, and it takes
  * A's version. Once A corrects that, B's deletion is the greatest version again, and no table may have it any more.
@@ -14,20 +14,20 @@ final class DisplacedVersions {
     /** A guess: about a thousand small entries. */
     private static final int MAX_BYTES = 256 << 10;
 
-    private final HybridClock clock;
+    private final StateContext context;
     private final VersionOrder order;
     private final Deque<Entry> versions = new ArrayDeque<>(0);
     private int bytes;
 
-    DisplacedVersions(HybridClock clock, VersionOrder order) {
-        this.clock = clock;
+    DisplacedVersions(StateContext context, VersionOrder order) {
+        this.context = context;
         this.order = order;
     }
 
     /** Notes that another member's version has replaced {@code before}. */
     void onTaken(@Nullable Entry before, Entry entry) {
-        if (clock.steps() > 1
-                && before != null
+        if (before != null
+                && (before.writer() == context.replica() || context.clock().steps() > 1)
                 && StateKind.isData(entry.id().kind())
                 && before.origin() != entry.origin()) {
             versions.add(before);

@@ -81,10 +81,8 @@ public record Entry(
      * Returns a tombstone for this version. If the version is stamped after {@code when}, the tombstone deletes
      * whatever is under the id instead: other members may hold it with a lesser stamp, or not at all.
      */
-    Entry endedAt(long when, long by, long origin) {
-        return stamp > when
-                ? tombstone(id, when, by).from(origin)
-                : deletedAt(when, by).from(this);
+    Entry endedAt(long when, long by) {
+        return (stamp > when ? tombstone(id, when, by) : deletedAt(when, by)).from(this);
     }
 
     /**

@@ -78,7 +78,7 @@ public final class SharedState {
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         corrections = new Corrections(context, merging.order(), future);
-        displaced = new DisplacedVersions(clock, merging.order());
+        displaced = new DisplacedVersions(context, merging.order());
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
         deferred = new DeferredEntries(context, future, merging.order(), unreplicated, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);

@@ -49,7 +49,7 @@ class CorrectionsTest {
     }
 
     private static Entry deletion(Entry version) {
-        return version.endedAt(at(4000), OTHER, OTHER);
+        return version.endedAt(at(4000), OTHER);
     }
 
     @Test
