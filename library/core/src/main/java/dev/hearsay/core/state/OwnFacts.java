@@ -107,9 +107,15 @@ final class OwnFacts {
 
     /**
      * Returns the entries that override a fact which another process, usually an earlier one, wrote in this member's
-     * name. A deleted or expired fact needs an answer only if it hides one that this process publishes.
+     * name. A deleted or expired fact needs an answer only if it hides one that this process publishes. A fact that
+     * this process has removed can return after a wrong clock, and is removed again.
      */
     List<Entry> answer(Entry foreign, DeltaMutator mutator) {
+        if (foreign.writer() == replica
+                && !foreign.deleted()
+                && !publishes(foreign.id().key())) {
+            return List.of(mutator.end(foreign));
+        }
         if (!isForeign(foreign)
                 || !(foreign.holds(mutator.wallMillis())
                         || publishes(foreign.id().key()))) {

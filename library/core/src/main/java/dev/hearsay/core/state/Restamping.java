@@ -65,7 +65,8 @@ final class Restamping {
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
         clock.restart();
         table.entries().values().forEach(future.seen()::note);
-        List<UnreplicatedWrites.Restamped> restamped = unreplicated.setRight(clock, latest);
+        List<UnreplicatedWrites.Restamped> restamped =
+                unreplicated.setRight(clock, latest, latest - HybridClock.at(clock.wallMillis(now)));
         for (UnreplicatedWrites.Restamped write : restamped) {
             Entry entry = write.entry();
             for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, write.since(), now)) {

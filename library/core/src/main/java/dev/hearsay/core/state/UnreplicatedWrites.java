@@ -29,12 +29,14 @@ final class UnreplicatedWrites {
      */
     private record Written(Entry entry, long after, long first, long previous, long at, long wallMillis) {
         /** Returns this write with the stamp that it would have had if the clock had been right. */
-        Written setRight(HybridClock clock, long latest) {
+        Written setRight(HybridClock clock, long latest, long skew) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
             // Members take a wrong stamp once their clocks have come close enough to it.
             long taken = first <= latest ? Math.min(previous, latest - 1) : 0;
-            for (long earlier : new long[] {after, taken, clock.beforeJump()}) {
+            // An unknown predecessor was at most the skew ahead, unless its clock was wrong too.
+            long replaced = after == UNKNOWN ? Math.min(when + skew, latest - 1) : after;
+            for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
             return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at));
@@ -140,13 +142,14 @@ final class UnreplicatedWrites {
     /**
      * Restamps the writes that are stamped after {@code latest}, once a clock that was ahead has been set back.
      *
+     * @param skew the allowed skew, as a difference of stamps
      * @return the restamped entries
      */
-    List<Restamped> setRight(HybridClock clock, long latest) {
+    List<Restamped> setRight(HybridClock clock, long latest, long skew) {
         List<Restamped> restamped = new ArrayList<>();
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
-                Written right = wrong.setRight(clock, latest);
+                Written right = wrong.setRight(clock, latest, skew);
                 entries.remove(wrong.entry);
                 add(right);
                 restamped.add(new Restamped(right.entry, right.since(latest)));
