@@ -4,6 +4,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -42,12 +43,12 @@ record Correction(long wrong, long right, Map<Long, Long> origins) {
 
     /** Returns an id before those of all corrections of {@code subject}. */
     static EntryId first(EntryId subject) {
-        return new Correction(0, 0, Map.of()).id(subject);
+        return new Correction(0, 0, Collections.emptyMap()).id(subject);
     }
 
     /** Returns an id after those of all corrections of {@code subject}. */
     static EntryId behind(EntryId subject) {
-        return new Correction(-1, 0, Map.of()).id(subject);
+        return new Correction(-1, 0, Collections.emptyMap()).id(subject);
     }
 
     /** Decodes an id of kind {@link StateKind#CORRECTION}; null if its key is malformed. */
