@@ -71,7 +71,9 @@ class GuardStreamsOverSocketsTest {
                 .label("blue")
                 .compress(true)
                 .build();
-        Cluster first = nodes.start(Nodes.builder("first").wire(wire));
+        // A node counts its own stream before it is open, so the first only accepts one.
+        Config passive = Nodes.FAST.toBuilder().guards(0).build();
+        Cluster first = nodes.start(Nodes.builder("first").config(passive).wire(wire));
         Cluster second = nodes.start(Nodes.builder("second").wire(wire));
         Nodes.join(second, first);
         awaitGuards(List.of(first, second), 1);
