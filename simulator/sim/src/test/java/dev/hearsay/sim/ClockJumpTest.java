@@ -329,4 +329,25 @@ class ClockJumpTest {
             }
         });
     }
+
+    @Test
+    void a_later_write_stands_although_two_members_with_wrong_clocks_had_overwritten_each_other() {
+        Seeds.each(SEEDS, seed -> {
+            Simulation sim = cluster(5, seed).start();
+            set(sim, 0, JUMP);
+            set(sim, 1, JUMP);
+            put(sim, 1, "key", "first");
+            sim.runUntil(() -> get(sim.node(0), "key") != null, Duration.ofMinutes(2));
+            put(sim, 0, "key", "second");
+            sim.run(Duration.ofSeconds(45));
+            put(sim, 2, "key", "later");
+            put(sim, 2, "another", "later still");
+            sim.run(SOON);
+            set(sim, 0, JUMP.negated());
+            sim.run(SOON);
+            set(sim, 1, JUMP.negated());
+            sim.run(JUMP.plus(SOON));
+            everywhere(sim, "key", "later");
+        });
+    }
 }

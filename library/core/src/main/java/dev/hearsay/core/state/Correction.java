@@ -31,6 +31,12 @@ record Correction(long wrong, long right, Map<Long, Long> origins) {
                 && version.issued() <= origins.getOrDefault(version.origin(), 0L);
     }
 
+    /** Returns whether an entry is a correction that covers nothing: it tells how far origins had got when a clock was set back. */
+    static boolean isVersionVector(Entry entry) {
+        Correction correction = entry.id().kind() == StateKind.CORRECTION ? of(entry.id()) : null;
+        return correction != null && correction.right == correction.wrong;
+    }
+
     /** Returns the id under which this is shared, as a correction of {@code subject}. */
     EntryId id(EntryId subject) {
         ByteBuffer key = ByteBuffer.allocate(HEAD_BYTES + origins.size() * ORIGIN_BYTES);

@@ -20,6 +20,9 @@ final class Corrections {
     /** Corrections may fill the state up to this share of its limits, well before tombstones are dropped early. */
     private static final double MAX_FILL = 0.8;
 
+    /** The subject of version vectors, which is no entry of the application. */
+    private static final EntryId CLOCKS = EntryId.first(StateKind.CORRECTION, "clocks", Bytes.EMPTY);
+
     private final StateContext context;
     private final VersionOrder order;
     private final FutureStamps future;
@@ -34,8 +37,13 @@ final class Corrections {
 
     /** Returns the corrections to write when {@code entry} replaces {@code before}, in case its stamp is the lesser. */
     List<Entry> forOvertaking(@Nullable Entry before, Entry entry, long now) {
+        return forOvertaking(before, entry, seen, now);
+    }
+
+    /** @param past includes the versions that {@code before} may have replaced */
+    List<Entry> forOvertaking(@Nullable Entry before, Entry entry, Origins past, long now) {
         return before != null && isData(entry) && before.stamp() > entry.stamp() && !order.supersedes(entry, before)
-                ? correct(before, entry, entry.stamp() - 1, entry.stamp(), now)
+                ? correct(before, entry, entry.stamp() - 1, past, entry.stamp(), now)
                 : List.of();
     }
 
@@ -58,16 +66,33 @@ final class Corrections {
     /**
      * Returns the corrections to write before a version is restamped.
      *
-     * @param since the write may have replaced a version of any origin that has issued a later stamp
+     * @param since the write may have replaced a version of any origin that has a later stamp in {@code past}
      */
-    List<Entry> forRestamp(@Nullable Entry wrong, Entry right, long since, long now) {
+    List<Entry> forRestamp(@Nullable Entry wrong, Entry right, Origins past, long since, long now) {
         return wrong != null && isData(right) && wrong.stamp() > right.stamp()
-                ? correct(wrong, right, right.stamp(), since, now)
+                ? correct(wrong, right, right.stamp(), past, since, now)
                 : List.of();
     }
 
-    /** @param since the origins of later stamps are named too */
-    private List<Entry> correct(Entry before, Entry entry, long right, long since, long now) {
+    /**
+     * Returns the version vector to share after this node's clock was set back, if it was not the only wrong origin. A member
+     * that has missed an origin would take its old versions for new ones.
+     */
+    List<Entry> forSetBack(long now) {
+        List<Long> wrong = seen.after(future.latest(now));
+        if (wrong.size() < 2 || future.hasEarlierRelease(now) || isCrowded()) {
+            return List.of();
+        }
+        Map<Long, Long> origins = new TreeMap<>();
+        for (long origin : seen.after(HybridClock.at(context.clock().wallMillis(now)))) {
+            name(origins, origin, seen.last(origin));
+        }
+        long last = seen.last(wrong.get(0));
+        return List.of(write(new Correction(last, last, origins).id(CLOCKS), false, HybridClock.millis(last), now));
+    }
+
+    /** @param since the origins that have later stamps in {@code past} are named too */
+    private List<Entry> correct(Entry before, Entry entry, long right, Origins past, long since, long now) {
         // Sorted, so that members which correct the same version mostly write the same id.
         Map<Long, Long> origins = new TreeMap<>();
         long wrong = before.issued();
@@ -83,9 +108,9 @@ final class Corrections {
             }
         }
         long owner = entry.id().owner();
-        for (long origin : seen.after(since)) {
+        for (long origin : past.after(since)) {
             if (owner == 0 || Origins.isOf(owner, origin)) {
-                name(origins, origin, Math.min(seen.last(origin), before.stamp()));
+                name(origins, origin, Math.min(past.last(origin), before.stamp()));
             }
         }
         // The present origin may still issue such stamps, and so may earlier releases, which never change theirs.

@@ -29,6 +29,7 @@ final class DeferredEntries {
     private final FutureStamps future;
     private final VersionOrder order;
     private final UnreplicatedWrites unreplicated;
+    private final Restamping restamping;
     private final EntryReceiver receiver;
     private final Map<EntryId, Waiting> waiting = new TreeMap<>();
     private final Set<Long> predecessors = new TreeSet<>();
@@ -39,7 +40,7 @@ final class DeferredEntries {
      */
     private final Map<EntryId, Long> earlyStamps = new TreeMap<>();
 
-    /** How far the origins of the waiting entries had got before this process began. */
+    /** How far origins had got beyond the time at which this process began. */
     private final Origins stored = new Origins();
 
     private long since;
@@ -49,11 +50,13 @@ final class DeferredEntries {
             FutureStamps future,
             VersionOrder order,
             UnreplicatedWrites unreplicated,
+            Restamping restamping,
             EntryReceiver receiver) {
         this.context = context;
         this.future = future;
         this.order = order;
         this.unreplicated = unreplicated;
+        this.restamping = restamping;
         this.receiver = receiver;
     }
 
@@ -65,9 +68,11 @@ final class DeferredEntries {
 
     /** Defers an entry if it is ahead of the clock, and returns whether it did. */
     boolean waits(Entry entry, boolean own, long now) {
+        if (entry.time() > HybridClock.at(context.clock().wallMillis(now))) {
+            stored.note(entry);
+        }
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
-            stored.note(entry);
             waiting.put(entry.id(), new Waiting(entry, own));
         }
         return ahead;
@@ -94,6 +99,14 @@ final class DeferredEntries {
         return !isNew(version, now);
     }
 
+    /** Learns of old versions that the store does not show, unless the vector might include successors of a new one. */
+    void onVersionVector(Entry vector) {
+        if (waiting.keySet().stream()
+                .noneMatch(id -> StateKind.isData(id.kind()) && context.table().find(id) != null)) {
+            stored.note(vector);
+        }
+    }
+
     /** Returns the deferred entries. */
     List<Entry> waiting() {
         return waiting.values().stream().map(Waiting::entry).toList();
@@ -112,6 +125,11 @@ final class DeferredEntries {
             Entry known = table.find(each.entry.id());
             Entry newer = known != null && order.supersedes(each.entry, known) && isNew(known, now) ? known : null;
             earlyStamps.remove(each.entry.id());
+            // A copy of the newer version with a greater stamp would override changes that have not arrived yet.
+            if (newer != null && restamping.demote(each.entry, newer, stored, now, out)) {
+                Merging.setAsideOvertaken(each.entry, out);
+                continue;
+            }
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);
             if (newer != null) {
                 receiver.receive(

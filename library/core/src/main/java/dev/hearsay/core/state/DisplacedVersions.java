@@ -14,14 +14,19 @@ final class DisplacedVersions {
     /** A guess: about a thousand small entries. */
     private static final int MAX_BYTES = 256 << 10;
 
+    /** @param by the origin of the version that replaced it */
+    private record Displaced(Entry version, long by) {}
+
     private final StateContext context;
     private final VersionOrder order;
-    private final Deque<Entry> versions = new ArrayDeque<>(0);
+    private final FutureStamps future;
+    private final Deque<Displaced> versions = new ArrayDeque<>(0);
     private int bytes;
 
-    DisplacedVersions(StateContext context, VersionOrder order) {
+    DisplacedVersions(StateContext context, VersionOrder order, FutureStamps future) {
         this.context = context;
         this.order = order;
+        this.future = future;
     }
 
     /** Notes that another member's version has replaced {@code before}. */
@@ -30,24 +35,33 @@ final class DisplacedVersions {
                 && (before.writer() == context.replica() || context.clock().steps() > 1)
                 && StateKind.isData(entry.id().kind())
                 && before.origin() != entry.origin()) {
-            versions.add(before);
+            versions.add(new Displaced(before, entry.origin()));
             bytes += before.bytes();
             while (bytes > MAX_BYTES) {
-                bytes -= versions.remove().bytes();
+                bytes -= versions.remove().version.bytes();
             }
         }
     }
 
     /** Returns the version to merge when {@code arrived} meets the table's: itself, or a greater one that was displaced. */
-    Entry greatest(Entry arrived, Entry known) {
+    Entry greatest(Entry arrived, Entry known, long now) {
         Entry greatest = arrived;
         if (!versions.isEmpty() && order.demotes(known, arrived)) {
-            for (Entry version : versions) {
-                if (version.id().equals(known.id()) && order.supersedes(version, greatest)) {
+            for (Displaced each : versions) {
+                Entry version = each.version;
+                if (version.id().equals(known.id())
+                        && order.supersedes(version, greatest)
+                        && mayReturn(each, arrived, known, now)) {
                     greatest = version;
                 }
             }
         }
         return greatest;
+    }
+
+    /** A version that is ahead itself may be a predecessor that the correction has missed. */
+    private boolean mayReturn(Displaced displaced, Entry arrived, Entry known, long now) {
+        return !future.isAhead(displaced.version, now)
+                || (displaced.by == known.origin() && !future.yields(displaced.version, arrived, now));
     }
 }

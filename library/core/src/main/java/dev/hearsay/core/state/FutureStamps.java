@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * Keeps a version that was stamped by a wrong clock from overriding all later writes.
  *
  * <p>A's clock is a day ahead when A writes a key, and is then set back. B writes the same key afterwards, with a
- * lesser stamp. A's version gives way to B's, and members that still hold it are told to drop it. If it is merged again
- * after all, once the clocks have reached its stamp, B's version is written again with a greater one.
+ * lesser stamp. A's version gives way to B's, and a {@link Correction} says so to all members. Where none can be
+ * written, its holders are told to drop it. If it is merged again after all, B's version gets a greater stamp.
  */
 final class FutureStamps {
     /** How many versions that gave way are remembered. Beyond that, the oldest is forgotten. */
@@ -25,7 +25,7 @@ final class FutureStamps {
     /** Hashes of the versions that gave way. */
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
-    /** Covers the versions that were replaced here, and those that were here when the clock was last set back. */
+    /** Covers the versions that were replaced here, and those that a member had when its clock was set back. */
     private final Origins seen = new Origins();
 
     FutureStamps(StateContext context, OtherClocks others) {
@@ -61,6 +61,11 @@ final class FutureStamps {
     boolean isAlmostAhead(Entry entry, long now) {
         return StateKind.isData(entry.id().kind())
                 && entry.time() > latest(now) - HybridClock.at(skewMillis / MARGIN_DIVISOR);
+    }
+
+    /** Returns whether data has a wrong stamp: it is at least almost ahead of a clock that most members agree with. */
+    boolean isWrong(Entry entry, long now) {
+        return isAlmostAhead(entry, now) && others.agree(now);
     }
 
     /** Returns whether a version is ahead of this node's clock, but not of the clocks of most members. */

@@ -164,7 +164,7 @@ final class Merging {
             return Outcome.REFUSED;
         }
         if (known != null && lesser) {
-            setAside(known, GAVE_WAY, out);
+            setAsideOvertaken(known, out);
         } else if (known == null && mayHaveBeenDeleted(entry, now)) {
             out.emit(new Event.StateReturned(entry));
         }
@@ -187,6 +187,11 @@ final class Merging {
         return entry.stamp() <= Math.max(horizon, earlierHorizon) && entry.holds(clock.wallMillis(now));
     }
 
+    /** Reports a version that is dropped for one with a lesser stamp. */
+    static void setAsideOvertaken(Entry entry, Outbox out) {
+        setAside(entry, GAVE_WAY, out);
+    }
+
     private static void setAside(Entry entry, String reason, Outbox out) {
         if (!entry.deleted()) {
             out.emit(new Event.StateSetAside(entry, reason));
@@ -197,7 +202,7 @@ final class Merging {
     private void giveUp(Entry version, long now, Outbox out) {
         Entry known = table.find(version.id());
         if (known != null && known.stamp() == version.stamp() && future.canGoNow(known, now)) {
-            setAside(known, GAVE_WAY, out);
+            setAsideOvertaken(known, out);
             out.emit(table.remove(known));
         }
     }

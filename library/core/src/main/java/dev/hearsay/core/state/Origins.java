@@ -1,8 +1,8 @@
 package dev.hearsay.core.state;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * A version vector: the last stamp of each {@linkplain Entry#origin origin}, among the versions noted. After clocks were
@@ -12,17 +12,24 @@ final class Origins {
     /** Above this many origins, the half with the oldest stamps is forgotten. A guess. */
     private static final int MAX_SIZE = 256;
 
-    private final Map<Long, Long> last = new TreeMap<>();
+    private final Map<Long, Long> last = new LinkedHashMap<>();
 
     /** Returns whether an origin belongs to the process with that replica number, from which it counts up. */
     static boolean isOf(long replica, long origin) {
         return Long.compareUnsigned(origin - replica, Integer.MAX_VALUE) < 0;
     }
 
-    void note(Entry version) {
-        if (StateKind.isData(version.id().kind())) {
-            last.merge(version.origin(), version.issued(), Math::max);
+    /** Notes a version of data, or another member's version vector. */
+    void note(Entry entry) {
+        if (StateKind.isData(entry.id().kind())) {
+            note(entry.origin(), entry.issued());
+        } else if (Correction.isVersionVector(entry)) {
+            VersionOrder.read(entry).origins().forEach(this::note);
         }
+    }
+
+    void note(long origin, long stamp) {
+        last.merge(origin, stamp, Math::max);
         if (last.size() > MAX_SIZE) {
             after(0).stream().skip(MAX_SIZE / 2).forEach(last::remove);
         }

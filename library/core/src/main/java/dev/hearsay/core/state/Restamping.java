@@ -65,14 +65,13 @@ final class Restamping {
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
         clock.restart();
         table.entries().values().forEach(future.seen()::note);
+        write(corrections.forSetBack(now), now, out);
         List<UnreplicatedWrites.Restamped> restamped =
                 unreplicated.setRight(clock, latest, latest - HybridClock.at(clock.wallMillis(now)));
         for (UnreplicatedWrites.Restamped write : restamped) {
             Entry entry = write.entry();
-            for (Entry correction : corrections.forRestamp(table.find(entry.id()), entry, write.since(), now)) {
-                unreplicated.wrote(null, correction, now, clock);
-                put(correction, now, out);
-            }
+            Origins past = write.past().origins();
+            write(corrections.forRestamp(table.find(entry.id()), entry, past, write.since(), now), now, out);
             put(entry, now, out);
         }
         for (Entry entry : table.entries().values()) {
@@ -97,6 +96,26 @@ final class Restamping {
                         : before.again(after, before.writer()).from(context.origin()),
                 now,
                 out);
+    }
+
+    /**
+     * Ranks a version that is not in the table below the table's, if its stamp is wrong. Returns whether it did.
+     *
+     * @param past includes the versions that it may have replaced
+     */
+    boolean demote(Entry version, Entry known, Origins past, long now, Outbox out) {
+        if (!future.isWrong(version, now)) {
+            return false;
+        }
+        write(corrections.forOvertaking(version, known, past, now), now, out);
+        return merging.order().demotes(version, known);
+    }
+
+    private void write(List<Entry> entries, long now, Outbox out) {
+        for (Entry entry : entries) {
+            unreplicated.wrote(table.find(entry.id()), entry, now, clock);
+            put(entry, now, out);
+        }
     }
 
     private void put(Entry entry, long now, Outbox out) {

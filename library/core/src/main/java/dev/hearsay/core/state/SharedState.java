@@ -35,7 +35,8 @@ public final class SharedState {
     private final Sending sending;
     private final RequestedEntries requested;
     private final Spreading spreading;
-    private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
+    private final CausalPast past = new CausalPast();
+    private final UnreplicatedWrites unreplicated = new UnreplicatedWrites(past);
     private final TombstoneCollector tombstones;
     private final Corrections corrections;
     private final DisplacedVersions displaced;
@@ -78,9 +79,9 @@ public final class SharedState {
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         corrections = new Corrections(context, merging.order(), future);
-        displaced = new DisplacedVersions(context, merging.order());
+        displaced = new DisplacedVersions(context, merging.order(), future);
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
-        deferred = new DeferredEntries(context, future, merging.order(), unreplicated, this::receive);
+        deferred = new DeferredEntries(context, future, merging.order(), unreplicated, restamping, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
         syncPoints = new SyncPoints(context, unreplicated, clocks, tombstones);
         ExchangePace pace =
@@ -137,6 +138,7 @@ public final class SharedState {
         int refused = 0;
         deferred.begin(own, now);
         for (Entry entry : entries) {
+            past.note(entry);
             boolean unshared = own.contains(entry.writer()) && entry.time() > inStep;
             Outcome outcome = deferred.waits(entry, unshared, now) ? Outcome.KNOWN : merging.restore(entry, now, out);
             refused += outcome == Outcome.REFUSED ? 1 : 0;
@@ -196,6 +198,7 @@ public final class SharedState {
             Entry before = table.find(entry.id());
             put(corrections.forWrite(before, entry, now), now, out);
             put(corrections.forOvertaking(before, entry, now), now, out);
+            past.note(entry);
             unreplicated.wrote(before, entry, now, clock);
             merging.put(entry, out);
             spreading.spread(entry, 0, now, out);
@@ -219,8 +222,17 @@ public final class SharedState {
         counters.count(Counter.STATE_COPIES);
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
-        Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before);
+        Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before, now);
+        if (entry.hash() != arrived.hash() && future.isAhead(entry, now)) {
+            // It was in the table before the clock was set back.
+            unreplicated.replaced(before);
+            merging.put(entry, out);
+            return Outcome.KNOWN;
+        }
         Outcome outcome = deferred.replaces(entry, now) ? Outcome.KNOWN : merging.merge(entry, now, out);
+        if (outcome != Outcome.REFUSED && (before == null || before.hash() != entry.hash())) {
+            past.onArrival(entry, now);
+        }
         if (outcome == Outcome.TAKEN) {
             counters.count(Counter.STATE_TAKEN);
             taken(before, entry, hops, now, out);
@@ -256,6 +268,10 @@ public final class SharedState {
     private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
         unreplicated.replaced(before);
         displaced.onTaken(before, entry);
+        if (Correction.isVersionVector(entry)) {
+            future.seen().note(entry);
+            deferred.onVersionVector(entry);
+        }
         if (future.isBack(entry) || isOwnPredecessor(entry, before)) {
             restamping.stand(before, entry, now, out);
             return;

@@ -26,8 +26,10 @@ final class UnreplicatedWrites {
      * @param previous the latest own stamp that it replaced; 0 if there was none
      * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
      * @param wallMillis what the wall clock showed then
+     * @param past what this node had seen then
      */
-    private record Written(Entry entry, long after, long first, long previous, long at, long wallMillis) {
+    private record Written(
+            Entry entry, long after, long first, long previous, long at, long wallMillis, CausalPast.Snapshot past) {
         /** Returns this write with the stamp that it would have had if the clock had been right. */
         Written setRight(HybridClock clock, long latest, long skew) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
@@ -39,7 +41,7 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at));
+            return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at), past);
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */
@@ -54,9 +56,11 @@ final class UnreplicatedWrites {
     /**
      * A write with its corrected stamp.
      *
-     * @param since it may have replaced a version of any origin that has issued a later stamp
+     * @param since it may have replaced a version of any origin that has a later stamp in {@code past}
      */
-    record Restamped(Entry entry, long since) {}
+    record Restamped(Entry entry, CausalPast.Snapshot past, long since) {}
+
+    private final CausalPast past;
 
     /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
     private NavigableMap<Entry, Written> entries = new TreeMap<>(BY_TIME);
@@ -64,21 +68,25 @@ final class UnreplicatedWrites {
     /** A bit for each writer that was ever here. Most entries are other members', and need no search. */
     private long writers;
 
+    UnreplicatedWrites(CausalPast past) {
+        this.past = past;
+    }
+
     /** Adds a write that replaced {@code before}, at a time of the monotonic clock. */
     void wrote(@Nullable Entry before, Entry entry, long at, HybridClock clock) {
         Written known = before == null ? null : entries.remove(before);
         long replaced = before == null ? 0 : before.time();
         if (known == null) {
-            add(new Written(entry, replaced, 0, 0, at, clock.wallMillis(at)));
+            add(new Written(entry, replaced, 0, 0, at, clock.wallMillis(at), past.snapshot()));
         } else {
             long first = known.first > clock.beforeJump() ? known.first : replaced;
-            add(new Written(entry, known.after, first, replaced, at, clock.wallMillis(at)));
+            add(new Written(entry, known.after, first, replaced, at, clock.wallMillis(at), past.snapshot()));
         }
     }
 
     /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
-        add(new Written(entry, UNKNOWN, 0, 0, UNKNOWN, 0));
+        add(new Written(entry, UNKNOWN, 0, 0, UNKNOWN, 0, past.snapshot()));
     }
 
     private void add(Written written) {
@@ -152,7 +160,7 @@ final class UnreplicatedWrites {
                 Written right = wrong.setRight(clock, latest, skew);
                 entries.remove(wrong.entry);
                 add(right);
-                restamped.add(new Restamped(right.entry, right.since(latest)));
+                restamped.add(new Restamped(right.entry, right.past, right.since(latest)));
             }
         }
         return restamped;

@@ -37,7 +37,7 @@ class CorrectionsTest {
     }
 
     private List<Entry> restamp(Replica replica) {
-        return replica.corrections.forRestamp(second, restamped, Long.MAX_VALUE, 30 * SECOND);
+        return replica.corrections.forRestamp(second, restamped, new Origins(), Long.MAX_VALUE, 30 * SECOND);
     }
 
     private static long at(long seconds) {
@@ -121,6 +121,24 @@ class CorrectionsTest {
             small.write(new Write.MapPut("map", bytes("k" + i), Bytes.EMPTY, 0), 0);
         }
         assertEquals(List.of(), restamp(small));
+    }
+
+    @Test
+    void a_version_vector_is_shared_only_if_several_origins_were_wrong_and_until_their_stamps_are_due() {
+        writer.future.seen().note(second);
+        assertEquals(List.of(), writer.corrections.forSetBack(30 * SECOND));
+
+        writer.future.seen().note(OTHER, at(3615));
+        Entry vector = writer.corrections.forSetBack(30 * SECOND).get(0);
+        assertEquals(HybridClock.millis(at(3620)), vector.expires());
+        assertFalse(VersionOrder.read(vector).covers(second));
+
+        Origins learnt = new Origins();
+        learnt.note(correction);
+        assertFalse(learnt.includes(first));
+        learnt.note(vector);
+        assertTrue(learnt.includes(first));
+        assertEquals(at(3615), learnt.last(OTHER));
     }
 
     @Test

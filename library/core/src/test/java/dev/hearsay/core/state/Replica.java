@@ -21,6 +21,7 @@ final class Replica {
     final HybridClock clock = new HybridClock();
     final Counters counters = new Counters();
     final Quarantine quarantine = new Quarantine();
+    final FutureStamps future;
     final Merging merging;
     final OtherClocks clocks;
     final Corrections corrections;
@@ -71,7 +72,7 @@ final class Replica {
         context = new StateContext(config, id, table, clock, counters);
         clock.set(DAY + aheadMillis, 0);
         clocks = new OtherClocks(context, most -> most);
-        FutureStamps future = new FutureStamps(context, clocks);
+        future = new FutureStamps(context, clocks);
         merging = new Merging(context, quarantine, future);
         corrections = new Corrections(context, merging.order(), future);
     }
