@@ -37,6 +37,16 @@ record Correction(long wrong, long right, Map<Long, Long> origins) {
         return correction != null && correction.right == correction.wrong;
     }
 
+    /** Returns whether that origin issued the last version that this corrects. */
+    boolean endsWith(long origin) {
+        return origins.getOrDefault(origin, 0L) == wrong;
+    }
+
+    /** Returns whether a version vector includes the last version that this corrects. */
+    boolean isWithin(Origins past) {
+        return origins.keySet().stream().anyMatch(origin -> endsWith(origin) && past.last(origin) >= wrong);
+    }
+
     /** Returns the id under which this is shared, as a correction of {@code subject}. */
     EntryId id(EntryId subject) {
         ByteBuffer key = ByteBuffer.allocate(HEAD_BYTES + origins.size() * ORIGIN_BYTES);

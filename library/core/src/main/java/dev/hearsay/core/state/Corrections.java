@@ -100,7 +100,8 @@ final class Corrections {
         for (Entry known : order.corrections(entry)) {
             // What ranked below the replaced version has to rank below its successor.
             Correction earlier = VersionOrder.read(known);
-            if (earlier.right() > Math.min(since, future.latest(now))
+            boolean ofLaterWrite = right == entry.stamp() && !earlier.isWithin(past);
+            if (earlier.right() > (ofLaterWrite ? future.latest(now) : Math.min(since, future.latest(now)))
                     && earlier.right() <= before.stamp()
                     && !earlier.covers(before)) {
                 wrong = Math.max(wrong, earlier.wrong());

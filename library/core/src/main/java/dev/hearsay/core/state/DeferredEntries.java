@@ -35,7 +35,7 @@ final class DeferredEntries {
     private final Set<Long> predecessors = new TreeSet<>();
 
     /**
-     * For ids that wait, the greatest stamp that arrived before its time. Members had taken stamps of the wrong clock, up to
+     * For ids that wait, the greatest stamp that was replaced, or arrived before its time. Members had taken stamps of the wrong clock, up to
      * the allowed skew, so such a version may be older than this process.
      */
     private final Map<EntryId, Long> earlyStamps = new TreeMap<>();
@@ -74,6 +74,10 @@ final class DeferredEntries {
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
             waiting.put(entry.id(), new Waiting(entry, own));
+            if (entry.replaced() <= future.latest(now)) {
+                earlyStamps.put(entry.id(), entry.replaced());
+                context.clock().witness(entry.replaced());
+            }
         }
         return ahead;
     }
@@ -124,9 +128,10 @@ final class DeferredEntries {
             waiting.remove(each.entry.id());
             Entry known = table.find(each.entry.id());
             Entry newer = known != null && order.supersedes(each.entry, known) && isNew(known, now) ? known : null;
+            long early = earlyStamps.getOrDefault(each.entry.id(), 0L);
             earlyStamps.remove(each.entry.id());
             // A copy of the newer version with a greater stamp would override changes that have not arrived yet.
-            if (newer != null && restamping.demote(each.entry, newer, stored, now, out)) {
+            if (newer != null && newer.stamp() > early && restamping.demote(each.entry, newer, stored, now, out)) {
                 Merging.setAsideOvertaken(each.entry, out);
                 continue;
             }

@@ -2,6 +2,7 @@ package dev.hearsay.core.state;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +60,19 @@ final class DisplacedVersions {
         return greatest;
     }
 
-    /** A version that is ahead itself may be a predecessor that the correction has missed. */
+    /** A version that is ahead itself returns only if it lost to the corrected origin, and no new write overtakes it. */
     private boolean mayReturn(Displaced displaced, Entry arrived, Entry known, long now) {
         return !future.isAhead(displaced.version, now)
-                || (displaced.by == known.origin() && !future.yields(displaced.version, arrived, now));
+                || (order.corrections(known).stream()
+                                .anyMatch(each -> VersionOrder.read(each).endsWith(displaced.by))
+                        && !future.yields(displaced.version, arrived, now));
+    }
+
+    /** Returns the displaced versions of an entry that are ahead of the clock. */
+    List<Entry> ahead(EntryId id, long now) {
+        return versions.stream()
+                .map(Displaced::version)
+                .filter(version -> version.id().equals(id) && future.isAhead(version, now))
+                .toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of an entry, as its writer made it. It is never changed in transit, only replaced by a greater version.
@@ -18,8 +19,8 @@ import java.nio.ByteBuffer;
  * @param writer the replica that wrote this
  * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
  * @param value empty in a tombstone
- * @param extra the stamp's origin and first value, if they differ from writer and stamp. Fields of later releases may
- *     follow, which this one keeps without understanding them
+ * @param extra what is needed to correct a wrong stamp: its origin, its first value, and the stamp that it replaced.
+ *     Usually empty. Fields of later releases may follow, which this one keeps without understanding them
  * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
  */
 public record Entry(
@@ -108,6 +109,23 @@ public record Entry(
         return extraField(Long.BYTES, stamp);
     }
 
+    /**
+     * Returns a bound for the stamps of other origins that this version has replaced; {@link Long#MAX_VALUE} unless its writer
+     * doubted its own clock.
+     */
+    long replaced() {
+        return extraField(2 * Long.BYTES, Long.MAX_VALUE);
+    }
+
+    /** Returns this new entry with a record of what it has {@link #replaced}. */
+    Entry replacing(@Nullable Entry before) {
+        long replaced = before == null ? 0 : before.time;
+        if (before != null && before.origin() == origin()) {
+            replaced = Math.min(replaced, before.replaced());
+        }
+        return withExtra(origin(), issued(), replaced);
+    }
+
     private long extraField(int at, long otherwise) {
         return extra.length() < at + Long.BYTES
                 ? otherwise
@@ -128,10 +146,15 @@ public record Entry(
         if ((origin == writer && issued == stamp) || !StateKind.isData(id.kind())) {
             return this;
         }
-        ByteBuffer fields = issued == stamp
-                ? ByteBuffer.allocate(Long.BYTES).putLong(origin)
-                : ByteBuffer.allocate(2 * Long.BYTES).putLong(origin).putLong(issued);
-        Bytes added = Bytes.adopt(fields.array());
+        return issued == stamp ? withExtra(origin) : withExtra(origin, issued);
+    }
+
+    private Entry withExtra(long... fields) {
+        ByteBuffer buffer = ByteBuffer.allocate(fields.length * Long.BYTES);
+        for (long field : fields) {
+            buffer.putLong(field);
+        }
+        Bytes added = Bytes.adopt(buffer.array());
         long sealed = hash(id, stamp, deleted, time, writer, expires, value, added);
         return new Entry(id, stamp, deleted, time, writer, expires, value, added, sealed);
     }

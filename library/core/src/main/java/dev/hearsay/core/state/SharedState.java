@@ -174,6 +174,9 @@ public final class SharedState {
         DeltaMutator mutator = new DeltaMutator(context, now);
         List<Entry> entries =
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
+        if (clocks.mayBeAhead(now)) {
+            entries = entries.stream().map(this::withPredecessor).toList();
+        }
         refuseIfFull(entries);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.wallMillis(now));
@@ -181,6 +184,11 @@ public final class SharedState {
         put(entries, now, out);
         counters.add(Counter.STATE_WRITES, entries.size());
         return entries;
+    }
+
+    /** A later process may have to correct the write, and knows only what is stored. Other kinds have one writer per entry. */
+    private Entry withPredecessor(Entry entry) {
+        return entry.id().kind() == StateKind.MAP ? entry.replacing(table.find(entry.id())) : entry;
     }
 
     private void refuseIfFull(List<Entry> entries) {
@@ -277,6 +285,12 @@ public final class SharedState {
             return;
         }
         put(corrections.forOvertaking(before, entry, now), now, out);
+        if (before != null && before.stamp() > entry.stamp()) {
+            // The writer of a correction may never have seen these.
+            for (Entry version : displaced.ahead(entry.id(), now)) {
+                put(corrections.forOvertaking(version, entry, new Origins(), now), now, out);
+            }
+        }
         spreading.spread(entry, hops, now, out);
         if (entry.id().kind() == StateKind.FACT) {
             put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);

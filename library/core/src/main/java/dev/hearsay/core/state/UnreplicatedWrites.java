@@ -36,12 +36,13 @@ final class UnreplicatedWrites {
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
             // Members take a wrong stamp once their clocks have come close enough to it.
             long taken = first <= latest ? Math.min(previous, latest - 1) : 0;
+            long known = after == UNKNOWN && entry.replaced() <= latest ? entry.replaced() : after;
             // An unknown predecessor was at most the skew ahead, unless its clock was wrong too.
-            long replaced = after == UNKNOWN ? Math.min(when + skew, latest - 1) : after;
+            long replaced = known == UNKNOWN ? Math.min(when + skew, latest - 1) : known;
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            return new Written(entry.stamped(when, error), after, first, previous, at, clock.wallMillis(at), past);
+            return new Written(entry.stamped(when, error), known, first, previous, at, clock.wallMillis(at), past);
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */

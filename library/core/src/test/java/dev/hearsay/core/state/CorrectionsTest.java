@@ -159,5 +159,8 @@ class CorrectionsTest {
                 Correction.of(EntryId.first(0, "leader", Bytes.of(HexFormat.of().parseHex(key)))));
         assertEquals("1000000000000001019e707bc4a00000", restamped.extra().hex());
         assertEquals("1000000000000002", next(40, 0).extra().hex());
+        assertEquals(
+                "1000000000000001019e707bc4a00000019e707b9d900000",
+                second.replacing(first).extra().hex());
     }
 }
