@@ -120,7 +120,9 @@ final class Freshness {
         }
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
-        if (heartbeat != null && peer.receive(heartbeat, incarnation, now, caches) && clocks.forget(member)) {
+        if (heartbeat != null
+                && peer.receive(heartbeat, incarnation, status.live(), now, caches)
+                && clocks.forget(member)) {
             peer.onRefusalsEnded();
         }
         boolean restarted = status.live() && fact == null;

@@ -102,4 +102,9 @@ record Heartbeat(
         }
         return items;
     }
+
+    /** Returns whether this was sent before another heartbeat of the same session. */
+    boolean precedes(Heartbeat other) {
+        return session == other.session && sentNanos - other.sentNanos < 0;
+    }
 }

@@ -87,10 +87,13 @@ final class Peer {
         awaited |= open;
     }
 
-    /** Applies what is new in a heartbeat, and returns whether it differs from the last one. */
-    boolean receive(Heartbeat next, long incarnation, long now, LocalCaches caches) {
+    /**
+     * Applies what is new in a heartbeat, and returns whether it is new. An old one from a clock that was ahead can return
+     * from a store, and stays while its sender is cut off.
+     */
+    boolean receive(Heartbeat next, long incarnation, boolean live, long now, LocalCaches caches) {
         Heartbeat previous = last;
-        if (next.equals(previous)) {
+        if (next.equals(previous) || (previous != null && next.precedes(previous))) {
             return false;
         }
         long applied = 0;
@@ -112,9 +115,12 @@ final class Peer {
         } else {
             next.after(applied).forEach(caches::apply);
         }
+        // Sessions have no order, so the end of another one does not show that a failed peer has stopped.
+        boolean ended =
+                next.retired() && (live || !awaited || previous == null || previous.session() == next.session());
         // A first heartbeat may be what a dead member has left behind.
-        awaited = !next.retired() && (awaited || previous != null);
-        open = !next.retired();
+        awaited = !ended && (awaited || previous != null);
+        open = !ended;
         left = false;
         knownIncarnation = incarnation;
         last = next;
