@@ -44,7 +44,6 @@ final class LivePartitions implements Partitions {
     private final String name;
     private final @Nullable String service;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
-    private final Set<String> providers = new TreeSet<>();
     private final @Nullable Handover handover;
     private final long leaveNanos;
     private final KeyRequests requests;
@@ -109,16 +108,14 @@ final class LivePartitions implements Partitions {
         if (service == null) {
             return members.toList();
         }
-        Set<String> listed = host.context().feature(NodeServices.class).allInstances(service).stream()
+        NodeServices services = host.context().feature(NodeServices.class);
+        Set<String> listed = services.allInstances(service).stream()
                 .map(ServiceInstance::member)
                 .collect(Collectors.toCollection(TreeSet::new));
-        // The catalog drops a failed member, and does not list it again while it is damped.
-        providers.removeIf(provider -> host.members()
-                .find(provider)
-                .filter(member -> member.status() == ClusterMember.Status.FAILED)
-                .isEmpty());
-        providers.addAll(listed);
-        return members.filter(member -> providers.contains(member.name())).toList();
+        String wanted = service;
+        return members.filter(
+                        member -> listed.contains(member.name()) || services.offersUnlisted(member.name(), wanted))
+                .toList();
     }
 
     /** On the loop: completes when the node may leave. */

@@ -53,9 +53,13 @@ public final class Catalog {
 
     private final NodeLoop loop;
     private final Consumer<Set<String>> onChange;
+    private final Consumer<Set<String>> onUnlistedChange;
     private final LogLimit malformedLines = new LogLimit();
     private final Map<String, Listing> listings = new ConcurrentHashMap<>();
     private final Map<String, Provider> providers = new ConcurrentHashMap<>();
+
+    /** The folded names of the services of each damped member, which runs them although they are not listed. */
+    private final Map<String, Set<String>> unlisted = new ConcurrentHashMap<>();
 
     /** The ids to read again, by member. */
     private final Map<String, Set<String>> stale = new TreeMap<>();
@@ -66,8 +70,14 @@ public final class Catalog {
      * @param onChange gets the {@linkplain #fold folded} names of changed services, on the loop
      */
     public Catalog(NodeLoop loop, Consumer<Set<String>> onChange) {
+        this(loop, onChange, names -> {});
+    }
+
+    /** @param onUnlistedChange like {@code onChange}, for {@link #offersUnlisted} */
+    Catalog(NodeLoop loop, Consumer<Set<String>> onChange, Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
         this.onChange = onChange;
+        this.onUnlistedChange = onUnlistedChange;
     }
 
     /** Names match in any letter case, as in Consul and DNS. */
@@ -94,6 +104,11 @@ public final class Catalog {
     public List<CheckState> checks(ClusterMember member) {
         Provider provider = providers.get(member.name());
         return provider == null ? List.of(health(member)) : provider.host.checks;
+    }
+
+    /** Returns whether a member is damped, and has an instance of that service. */
+    boolean offersUnlisted(String member, String service) {
+        return unlisted.getOrDefault(member, Set.of()).contains(fold(service));
     }
 
     // ---- on the loop
@@ -128,15 +143,37 @@ public final class Catalog {
             return;
         }
         Map<String, Listing> changed = new TreeMap<>();
+        Set<String> changedUnlisted = new TreeSet<>();
         boolean any = false;
         for (Map.Entry<String, Set<String>> each : stale.entrySet()) {
             any |= refresh(each.getKey(), each.getValue(), entries, changed);
+            refreshUnlisted(each.getKey(), entries, changedUnlisted);
         }
         stale.clear();
         changed.forEach((name, listing) -> listings.compute(name, (key, before) -> listing.isEmpty() ? null : listing));
         if (any || !changed.isEmpty()) {
             onChange.accept(changed.keySet());
         }
+        if (!changedUnlisted.isEmpty()) {
+            onUnlistedChange.accept(changedUnlisted);
+        }
+    }
+
+    private void refreshUnlisted(String member, NavigableMap<EntryId, Entry> entries, Set<String> changed) {
+        changed.addAll(Objects.requireNonNullElse(unlisted.remove(member), Set.of()));
+        Member known = loop.member(member);
+        if (known == null || !known.damped()) {
+            return;
+        }
+        Set<String> names = new TreeSet<>();
+        for (String id : serviceIds(member, entries)) {
+            ServiceFact fact = fact(member, id, entries);
+            if (fact != null && fact.service() != null) {
+                names.add(fold(fact.service().name()));
+            }
+        }
+        unlisted.put(member, names);
+        changed.addAll(names);
     }
 
     /** Returns whether the member as a whole has changed. */

@@ -44,17 +44,29 @@ public final class NodeServices implements Services, Feature {
 
     public NodeServices(FeatureContext context, CheckRunner runner) {
         this.context = context;
-        this.catalog = new Catalog(context.loop(), names -> {
-            followers.forEach(follower -> follower.accept(names));
-            watches.forEach(watch -> watch.offer(names));
-        });
+        this.catalog = new Catalog(
+                context.loop(),
+                names -> {
+                    tellFollowers(names);
+                    watches.forEach(watch -> watch.offer(names));
+                },
+                this::tellFollowers);
         this.registry =
                 new Registry(context.loop(), runner, context.setup().state().maxValueBytes());
         this.draws = new AtomicLong(
                 Prng.mix(context.name().hashCode() ^ context.loop().nanoTime()));
     }
 
-    /** Runs another feature's action on the loop whenever the instances of a service have changed. Any thread. */
+    private void tellFollowers(Set<String> names) {
+        followers.forEach(follower -> follower.accept(names));
+    }
+
+    /** Returns whether a member is damped, and has an instance of that service. Any thread. */
+    public boolean offersUnlisted(String member, String service) {
+        return catalog.offersUnlisted(member, service);
+    }
+
+    /** Runs another feature's action on the loop whenever the instances of a service have changed, listed or not. Any thread. */
     public Cluster.Subscription follow(String service, Runnable action) {
         String folded = Catalog.fold(service);
         Consumer<Set<String>> follower = names -> {
