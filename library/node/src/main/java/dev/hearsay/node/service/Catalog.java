@@ -68,13 +68,9 @@ public final class Catalog {
      * Makes an empty catalog.
      *
      * @param onChange gets the {@linkplain #fold folded} names of changed services, on the loop
+     * @param onUnlistedChange likewise, for {@link #offersUnlisted}
      */
-    public Catalog(NodeLoop loop, Consumer<Set<String>> onChange) {
-        this(loop, onChange, names -> {});
-    }
-
-    /** @param onUnlistedChange like {@code onChange}, for {@link #offersUnlisted} */
-    Catalog(NodeLoop loop, Consumer<Set<String>> onChange, Consumer<Set<String>> onUnlistedChange) {
+    public Catalog(NodeLoop loop, Consumer<Set<String>> onChange, Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
