@@ -2,6 +2,7 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,8 +20,9 @@ final class DeferredEntries {
      * A deferred entry.
      *
      * @param own whether an earlier process of this node wrote it, so that no other member may have it
+     * @param raised whether it is a copy of a stored write, stamped after the waiting entry which that write replaced
      */
-    private record Waiting(Entry entry, boolean own) {}
+    private record Waiting(Entry entry, boolean own, boolean raised) {}
 
     /** How far synchronized clocks may differ. A guess. */
     private static final long SYNCHRONIZED_MILLIS = 250;
@@ -73,13 +75,40 @@ final class DeferredEntries {
         }
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
-            waiting.put(entry.id(), new Waiting(entry, own));
+            waiting.put(entry.id(), new Waiting(entry, own, false));
             if (entry.replaced() <= future.latest(now)) {
                 earlyStamps.put(entry.id(), entry.replaced());
                 context.clock().witness(entry.replaced());
             }
         }
         return ahead;
+    }
+
+    /**
+     * Returns an own write, with a record of the waiting entry that it replaces if this clock may be the wrong one. The store
+     * keeps only the write, whose stamp may be below all earlier ones.
+     */
+    Entry recordIn(Entry write, long now) {
+        Waiting later = write.id().kind() != StateKind.MAP ? null : waiting.get(write.id());
+        return later == null
+                        || !later.entry.supersedes(write)
+                        || later.entry.replaced() <= future.latest(now)
+                        || future.canGoNow(later.entry, now)
+                ? write
+                : write.replacing(later.entry);
+    }
+
+    /** Takes up the writes {@linkplain #recordIn with such a record} whose process ended before its clock caught up. */
+    void onRestored(Collection<Entry> entries) {
+        for (Entry entry : entries) {
+            if (entry.replacesLaterStamp()
+                    && predecessors.contains(entry.writer())
+                    && entry.intact()
+                    && order.corrections(entry).isEmpty()) {
+                waiting.putIfAbsent(
+                        entry.id(), new Waiting(entry.again(entry.replaced() + 1, entry.writer()), true, true));
+            }
+        }
     }
 
     /** Returns whether a waiting entry has deleted or overwritten this version, which therefore must not come back meanwhile. */
@@ -111,9 +140,16 @@ final class DeferredEntries {
         }
     }
 
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
     /** Returns the deferred entries. */
     List<Entry> waiting() {
-        return waiting.values().stream().map(Waiting::entry).toList();
+        return waiting.values().stream()
+                .filter(each -> !each.raised)
+                .map(Waiting::entry)
+                .toList();
     }
 
     /** Merges the entries that the clock has caught up with. Called each interval. */
@@ -121,6 +157,7 @@ final class DeferredEntries {
         if (waiting.isEmpty()) {
             return;
         }
+        waiting.values().removeIf(each -> each.raised && future.canGoNow(each.entry, now));
         StateTable table = context.table();
         List<Waiting> due = new ArrayList<>(waiting.values());
         due.removeIf(each -> each.entry.time() >= future.latest(now));

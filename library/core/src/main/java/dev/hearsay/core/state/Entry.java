@@ -117,6 +117,11 @@ public record Entry(
         return extraField(2 * Long.BYTES, Long.MAX_VALUE);
     }
 
+    /** Returns whether this is known to have {@link #replaced} a version with a greater stamp. */
+    boolean replacesLaterStamp() {
+        return replaced() != Long.MAX_VALUE && replaced() > stamp;
+    }
+
     /** Returns this new entry with a record of what it has {@link #replaced}. */
     Entry replacing(@Nullable Entry before) {
         long replaced = before == null ? 0 : before.time;

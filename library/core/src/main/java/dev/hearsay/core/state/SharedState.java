@@ -146,6 +146,7 @@ public final class SharedState {
                 unreplicated.left(entry);
             }
         }
+        deferred.onRestored(entries);
         syncPoints.restore(inStep);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
@@ -176,6 +177,10 @@ public final class SharedState {
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
         if (clocks.mayBeAhead(now)) {
             entries = entries.stream().map(this::withPredecessor).toList();
+        }
+        if (!deferred.isEmpty()) {
+            entries =
+                    entries.stream().map(entry -> deferred.recordIn(entry, now)).toList();
         }
         refuseIfFull(entries);
         if (write instanceof Write.Fact fact) {
