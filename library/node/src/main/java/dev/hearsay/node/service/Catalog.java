@@ -16,6 +16,7 @@ import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.Capability;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -104,7 +105,7 @@ public final class Catalog {
 
     /** Returns whether a member is damped, and has an instance of that service. */
     boolean offersUnlisted(String member, String service) {
-        return unlisted.getOrDefault(member, Set.of()).contains(fold(service));
+        return unlisted.getOrDefault(member, Collections.emptySet()).contains(fold(service));
     }
 
     // ---- on the loop
@@ -156,7 +157,7 @@ public final class Catalog {
     }
 
     private void refreshUnlisted(String member, NavigableMap<EntryId, Entry> entries, Set<String> changed) {
-        changed.addAll(Objects.requireNonNullElse(unlisted.remove(member), Set.of()));
+        changed.addAll(Objects.requireNonNullElse(unlisted.remove(member), Collections.emptySet()));
         Member known = loop.member(member);
         if (known == null || !known.damped()) {
             return;
