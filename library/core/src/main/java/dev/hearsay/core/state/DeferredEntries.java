@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back stored entries that are stamped ahead of the clock, until the clock has caught up with them.
@@ -85,20 +86,19 @@ final class DeferredEntries {
     }
 
     /**
-     * Returns an own write, with a record of the waiting entry that it replaces if this clock may be the wrong one. The store
-     * keeps only the write, whose stamp may be below all earlier ones.
+     * Returns the waiting entry that an own write replaces, if this clock may be the wrong one. The store keeps only the write,
+     * whose stamp may be below all earlier ones.
      */
-    Entry recordIn(Entry write, long now) {
-        Waiting later = write.id().kind() != StateKind.MAP ? null : waiting.get(write.id());
-        return later == null
-                        || !later.entry.supersedes(write)
-                        || later.entry.replaced() <= future.latest(now)
-                        || future.canGoNow(later.entry, now)
-                ? write
-                : write.replacing(later.entry);
+    @Nullable Entry predecessorOf(Entry write, long now) {
+        Waiting later = waiting.get(write.id());
+        if (later == null || !later.entry.supersedes(write)) {
+            return null;
+        }
+        boolean clockLooksRight = later.entry.replaced() <= future.latest(now) || future.canGoNow(later.entry, now);
+        return clockLooksRight ? null : later.entry;
     }
 
-    /** Takes up the writes {@linkplain #recordIn with such a record} whose process ended before its clock caught up. */
+    /** Takes up the writes with {@linkplain #predecessorOf such a predecessor} whose process ended before its clock caught up. */
     void onRestored(Collection<Entry> entries) {
         for (Entry entry : entries) {
             if (entry.replacesLaterStamp()

@@ -175,12 +175,8 @@ public final class SharedState {
         DeltaMutator mutator = new DeltaMutator(context, now);
         List<Entry> entries =
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
-        if (clocks.mayBeAhead(now)) {
-            entries = entries.stream().map(this::withPredecessor).toList();
-        }
-        if (!deferred.isEmpty()) {
-            entries =
-                    entries.stream().map(entry -> deferred.recordIn(entry, now)).toList();
+        if (clocks.mayBeAhead(now) || !deferred.isEmpty()) {
+            entries = entries.stream().map(entry -> withPredecessor(entry, now)).toList();
         }
         refuseIfFull(entries);
         if (write instanceof Write.Fact fact) {
@@ -192,8 +188,15 @@ public final class SharedState {
     }
 
     /** A later process may have to correct the write, and knows only what is stored. Other kinds have one writer per entry. */
-    private Entry withPredecessor(Entry entry) {
-        return entry.id().kind() == StateKind.MAP ? entry.replacing(table.find(entry.id())) : entry;
+    private Entry withPredecessor(Entry entry, long now) {
+        if (entry.id().kind() != StateKind.MAP) {
+            return entry;
+        }
+        Entry waiting = deferred.predecessorOf(entry, now);
+        if (waiting != null) {
+            return entry.replacing(waiting);
+        }
+        return clocks.mayBeAhead(now) ? entry.replacing(table.find(entry.id())) : entry;
     }
 
     private void refuseIfFull(List<Entry> entries) {

@@ -112,9 +112,8 @@ final class LivePartitions implements Partitions {
         Set<String> listed = services.allInstances(service).stream()
                 .map(ServiceInstance::member)
                 .collect(Collectors.toCollection(TreeSet::new));
-        String wanted = service;
         return members.filter(
-                        member -> listed.contains(member.name()) || services.offersUnlisted(member.name(), wanted))
+                        member -> listed.contains(member.name()) || services.offersUnlisted(member.name(), service))
                 .toList();
     }
 
