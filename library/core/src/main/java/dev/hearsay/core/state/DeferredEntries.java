@@ -2,13 +2,11 @@ package dev.hearsay.core.state;
 
 import dev.hearsay.core.Outbox;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back stored entries that are stamped ahead of the clock, until the clock has caught up with them.
@@ -21,9 +19,8 @@ final class DeferredEntries {
      * A deferred entry.
      *
      * @param own whether an earlier process of this node wrote it, so that no other member may have it
-     * @param raised whether it is a copy of a stored write, stamped after the waiting entry which that write replaced
      */
-    private record Waiting(Entry entry, boolean own, boolean raised) {}
+    private record Waiting(Entry entry, boolean own) {}
 
     /** How far synchronized clocks may differ. A guess. */
     private static final long SYNCHRONIZED_MILLIS = 250;
@@ -47,6 +44,9 @@ final class DeferredEntries {
     private final Origins stored = new Origins();
 
     private long since;
+
+    /** Whether other members had stamps that are ahead too, so that this clock may well be the wrong one. */
+    private boolean accepted;
 
     DeferredEntries(
             StateContext context,
@@ -76,7 +76,8 @@ final class DeferredEntries {
         }
         boolean ahead = future.isAhead(entry, now);
         if (ahead) {
-            waiting.put(entry.id(), new Waiting(entry, own, false));
+            waiting.put(entry.id(), new Waiting(entry, own));
+            accepted |= !own;
             if (entry.replaced() <= future.latest(now)) {
                 earlyStamps.put(entry.id(), entry.replaced());
                 context.clock().witness(entry.replaced());
@@ -85,30 +86,16 @@ final class DeferredEntries {
         return ahead;
     }
 
-    /**
-     * Returns the waiting entry that an own write replaces, if this clock may be the wrong one. The store keeps only the write,
-     * whose stamp may be below all earlier ones.
-     */
-    @Nullable Entry predecessorOf(Entry write, long now) {
+    /** Returns an own write, ranked above any entry that waits under its id. The store keeps only the write. */
+    Entry aboveWaiting(Entry write) {
         Waiting later = waiting.get(write.id());
-        if (later == null || !later.entry.supersedes(write)) {
-            return null;
-        }
-        boolean clockLooksRight = later.entry.replaced() <= future.latest(now) || future.canGoNow(later.entry, now);
-        return clockLooksRight ? null : later.entry;
+        return later == null ? write : write.above(later.entry);
     }
 
-    /** Takes up the writes with {@linkplain #predecessorOf such a predecessor} whose process ended before its clock caught up. */
-    void onRestored(Collection<Entry> entries) {
-        for (Entry entry : entries) {
-            if (entry.replacesLaterStamp()
-                    && predecessors.contains(entry.writer())
-                    && entry.intact()
-                    && order.corrections(entry).isEmpty()) {
-                waiting.putIfAbsent(
-                        entry.id(), new Waiting(entry.again(entry.replaced() + 1, entry.writer()), true, true));
-            }
-        }
+    /** See {@link SharedState#isProvisional}. */
+    boolean outranks(Entry version) {
+        Waiting later = accepted ? waiting.get(version.id()) : null;
+        return later != null && version.id().kind() == StateKind.MAP && order.supersedes(later.entry, version);
     }
 
     /** Returns whether a waiting entry has deleted or overwritten this version, which therefore must not come back meanwhile. */
@@ -140,16 +127,9 @@ final class DeferredEntries {
         }
     }
 
-    boolean isEmpty() {
-        return waiting.isEmpty();
-    }
-
     /** Returns the deferred entries. */
     List<Entry> waiting() {
-        return waiting.values().stream()
-                .filter(each -> !each.raised)
-                .map(Waiting::entry)
-                .toList();
+        return waiting.values().stream().map(Waiting::entry).toList();
     }
 
     /** Merges the entries that the clock has caught up with. Called each interval. */
@@ -157,7 +137,6 @@ final class DeferredEntries {
         if (waiting.isEmpty()) {
             return;
         }
-        waiting.values().removeIf(each -> each.raised && future.canGoNow(each.entry, now));
         StateTable table = context.table();
         List<Waiting> due = new ArrayList<>(waiting.values());
         due.removeIf(each -> each.entry.time() >= future.latest(now));
@@ -175,7 +154,13 @@ final class DeferredEntries {
             receiver.receive(null, each.entry, StateFrame.Pushed.OLD, now, out);
             if (newer != null) {
                 receiver.receive(
-                        null, newer.again(each.entry.time() + 1, newer.writer()).from(context.origin()), 0, now, out);
+                        null,
+                        newer.again(each.entry.time() + 1, newer.writer())
+                                .from(context.origin())
+                                .following(each.entry),
+                        0,
+                        now,
+                        out);
             } else if (each.own && table.find(each.entry.hash()) != null) {
                 unreplicated.left(each.entry);
             }

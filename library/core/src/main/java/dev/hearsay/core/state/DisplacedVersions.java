@@ -64,8 +64,16 @@ final class DisplacedVersions {
     private boolean mayReturn(Displaced displaced, Entry arrived, Entry known, long now) {
         return !future.isAhead(displaced.version, now)
                 || (order.corrections(known).stream()
-                                .anyMatch(each -> VersionOrder.read(each).endsWith(displaced.by))
+                                .map(VersionOrder::read)
+                                .anyMatch(each -> each.endsWith(displaced.by) && !isEarlier(displaced.version, each))
                         && !future.yields(displaced.version, arrived, now));
+    }
+
+    /** Returns whether an own version would also have lost with right clocks, as when both were set back together. */
+    private boolean isEarlier(Entry version, Correction correction) {
+        return version.writer() == context.replica()
+                && HybridClock.millis(version.stamp()) - context.clock().setBackMillis()
+                        <= HybridClock.millis(correction.right());
     }
 
     /** Returns the displaced versions of an entry that are ahead of the clock. */

@@ -117,9 +117,28 @@ public record Entry(
         return extraField(2 * Long.BYTES, Long.MAX_VALUE);
     }
 
-    /** Returns whether this is known to have {@link #replaced} a version with a greater stamp. */
-    boolean replacesLaterStamp() {
-        return replaced() != Long.MAX_VALUE && replaced() > stamp;
+    /**
+     * Returns the stamp that this version ranks as, because it has {@link #replaced} one with a greater stamp than its own;
+     * otherwise 0.
+     */
+    long floor() {
+        long replaced = replaced();
+        return replaced != Long.MAX_VALUE && replaced > stamp ? replaced : 0;
+    }
+
+    /** Returns this new entry, with a {@link #floor} if it needs one to rank above {@code before}. */
+    Entry above(Entry before) {
+        long height = Math.max(before.stamp, before.floor());
+        return withFloor(stamp > before.stamp ? height : height + 1);
+    }
+
+    /** Returns this new entry, which keeps the {@link #floor} of the version that it follows. */
+    Entry following(@Nullable Entry before) {
+        return before == null || before.floor() == 0 ? this : above(before);
+    }
+
+    private Entry withFloor(long floor) {
+        return floor > Math.max(stamp, floor()) ? withExtra(origin(), issued(), floor) : this;
     }
 
     /** Returns this new entry with a record of what it has {@link #replaced}. */
@@ -142,9 +161,9 @@ public record Entry(
         return from(origin, stamp);
     }
 
-    /** Returns this new entry with the origin and first stamp of the version that it deletes or restamps. */
+    /** Returns this new entry with the origin, first stamp and floor of the version that it deletes or restamps. */
     Entry from(Entry version) {
-        return from(version.origin(), version.issued());
+        return from(version.origin(), version.issued()).withFloor(version.floor());
     }
 
     private Entry from(long origin, long issued) {
@@ -210,14 +229,17 @@ public record Entry(
         return !deleted && (expires == 0 || wallMillis < expires);
     }
 
-    /** Returns the stamp from which this is deleted or expired; {@link Long#MAX_VALUE} if it never expires. */
+    /**
+     * Returns the stamp from which this is deleted or expired; {@link Long#MAX_VALUE} if it never expires. It is not below the
+     * {@link #floor}, or a clock that was days behind would have its tombstones dropped at once.
+     */
     long over() {
         if (deleted) {
-            return time;
+            return Math.max(time, floor());
         }
         return expires == 0 || expires > HybridClock.MAX_MILLIS
                 ? Long.MAX_VALUE
-                : Math.max(stamp, HybridClock.at(expires));
+                : Math.max(Math.max(stamp, floor()), HybridClock.at(expires));
     }
 
     /** Returns the memory that this entry takes, in bytes. */

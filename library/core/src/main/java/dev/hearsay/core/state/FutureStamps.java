@@ -78,7 +78,7 @@ final class FutureStamps {
      * any other process, which most members believe. A member that runs states its facts again.
      */
     boolean yields(Entry known, Entry entry, long now) {
-        if (entry.stamp() == known.stamp() || !canGoNow(known, now)) {
+        if (entry.stamp() == known.stamp() || entry.floor() < known.floor() || !canGoNow(known, now)) {
             return false;
         }
         if (isAlmostAhead(entry, now)) {

@@ -23,7 +23,7 @@ final class Merging {
         TAKEN,
         /** The table already had this version or a greater one. */
         KNOWN,
-        /** A {@link Correction} ranks it below the table's version, but members of an earlier release prefer it. */
+        /** A {@link Correction} or a floor ranks it below the table's version, but members of an earlier release prefer it. */
         DISPUTED,
         /** It was deleted or expired before the horizon. */
         OVER,
@@ -131,6 +131,9 @@ final class Merging {
             giveUp(entry, now, out);
             return Outcome.KNOWN;
         }
+        // Earlier releases drop the floor when they overwrite a version, so theirs would lose until their clocks pass
+        // it.
+        order.limitFloors(future.hasEarlierRelease(now) ? HybridClock.at(clock.wallMillis(now)) : Long.MAX_VALUE);
         Reason wrong = wrong(entry, now);
         Entry known = table.find(entry.id());
         if (wrong == null || wrong == Reason.AHEAD) {

@@ -93,7 +93,10 @@ final class Restamping {
         put(
                 before == null
                         ? back.deletedAt(after, back.writer()).from(back)
-                        : before.again(after, before.writer()).from(context.origin()),
+                        : before.again(after, before.writer())
+                                .from(context.origin())
+                                .following(before)
+                                .following(back),
                 now,
                 out);
     }

@@ -146,7 +146,6 @@ public final class SharedState {
                 unreplicated.left(entry);
             }
         }
-        deferred.onRestored(entries);
         syncPoints.restore(inStep);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
@@ -155,6 +154,14 @@ public final class SharedState {
     /** Returns the restored entries that are stamped ahead of the clock. They are merged when it catches up. */
     public List<Entry> waiting() {
         return deferred.waiting();
+    }
+
+    /**
+     * Returns whether a version ranks below an entry that is {@link #waiting}. A store has to keep that entry instead, or what
+     * it had replaced could return after a restart. Only a new version or a correction changes the answer.
+     */
+    public boolean isProvisional(Entry version) {
+        return deferred.outranks(version);
     }
 
     // ---- the application
@@ -175,9 +182,8 @@ public final class SharedState {
         DeltaMutator mutator = new DeltaMutator(context, now);
         List<Entry> entries =
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
-        if (clocks.mayBeAhead(now) || !deferred.isEmpty()) {
-            entries = entries.stream().map(entry -> withPredecessor(entry, now)).toList();
-        }
+        entries = new ArrayList<>(entries);
+        entries.replaceAll(entry -> withPredecessor(entry, now));
         refuseIfFull(entries);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.wallMillis(now));
@@ -192,11 +198,9 @@ public final class SharedState {
         if (entry.id().kind() != StateKind.MAP) {
             return entry;
         }
-        Entry waiting = deferred.predecessorOf(entry, now);
-        if (waiting != null) {
-            return entry.replacing(waiting);
-        }
-        return clocks.mayBeAhead(now) ? entry.replacing(table.find(entry.id())) : entry;
+        Entry before = table.find(entry.id());
+        Entry write = clocks.mayBeAhead(now) ? entry.replacing(before) : entry;
+        return deferred.aboveWaiting(write.following(before));
     }
 
     private void refuseIfFull(List<Entry> entries) {

@@ -3,7 +3,7 @@ package dev.hearsay.core.state;
 /** The kinds of entries this version understands: numbers on the wire. Entries of other kinds are kept and passed on, but not read. */
 public final class StateKind {
     /** A {@link Correction}. It sorts first, so a full fetch brings it before the entry that it is about. */
-    static final int CORRECTION = 0;
+    public static final int CORRECTION = 0;
 
     /** A fact that a member publishes about itself. It has one writer, and the newest version counts. */
     public static final int FACT = 1;

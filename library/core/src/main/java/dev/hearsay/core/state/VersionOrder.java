@@ -6,7 +6,7 @@ import java.util.Objects;
 
 /**
  * Orders the versions of an entry by {@link Entry#supersedes}, after applying the {@linkplain Correction corrections}
- * in the table. The order is total, and the same at all members that have the same corrections.
+ * in the table and the versions' {@linkplain Entry#floor floors}. The order is total, and the same at all members that have the same corrections.
  */
 final class VersionOrder {
     /** Orders versions whose corrected stamps are equal. */
@@ -31,6 +31,8 @@ final class VersionOrder {
     /** No correction covers a greater stamp, so later versions need no search. */
     private long reach;
 
+    private long floorLimit = Long.MAX_VALUE;
+
     VersionOrder(StateTable table) {
         this.table = table;
     }
@@ -44,15 +46,36 @@ final class VersionOrder {
 
     /** Returns whether {@code version} replaces {@code other}, which has the same id. */
     boolean supersedes(Entry version, Entry other) {
-        int order = Math.max(version.stamp(), other.stamp()) > reach
-                ? 0
-                : rank(version).compareTo(rank(other));
+        int order = version.floor() == 0 && other.floor() == 0 ? 0 : Long.compare(height(version), height(other));
+        if (order == 0 && Math.max(version.stamp(), other.stamp()) <= reach) {
+            order = rank(version).compareTo(rank(other));
+        }
         return order == 0 ? version.supersedes(other) : order > 0;
     }
 
-    /** Returns whether {@code version} loses to {@code other} only because of a correction. */
+    /** Returns whether {@code version} loses to {@code other} only because of a correction or a floor. */
     boolean demotes(Entry version, Entry other) {
-        return version.stamp() <= reach && version.supersedes(other) && !supersedes(version, other);
+        return (version.stamp() <= reach || other.floor() != 0)
+                && version.supersedes(other)
+                && !supersedes(version, other);
+    }
+
+    /** Ignores floors above that stamp, until the next call. */
+    void limitFloors(long stamp) {
+        floorLimit = stamp;
+    }
+
+    /** Returns the floor, or else the corrected stamp. A correction of a possible successor lowers the floor too. */
+    private long height(Entry version) {
+        long floor = version.floor() > floorLimit ? 0 : version.floor();
+        long height = Math.max(floor, rank(version).stamp);
+        for (Entry entry : corrections(version)) {
+            Correction correction = read(entry);
+            if (floor <= correction.wrong() && version.stamp() < correction.right()) {
+                height = Math.min(height, correction.right());
+            }
+        }
+        return height;
     }
 
     private Rank rank(Entry version) {

@@ -101,6 +101,8 @@ public final class NodeSharedState implements State, Feature {
     private final Map<String, List<Entry>> dropped = new LinkedHashMap<>();
 
     private final List<Event.StateChanged> unkept = new ArrayList<>();
+    private final ProvisionalVersions provisional =
+            new ProvisionalVersions(version -> this.core.isProvisional(version));
 
     /** The futures that wait for a comparison, by member. */
     private final Map<String, List<CompletableFuture<Void>>> comparisons = new LinkedHashMap<>();
@@ -258,7 +260,7 @@ public final class NodeSharedState implements State, Feature {
     private void keep(Event.StateChanged change) {
         Entry after = change.after();
         Entry subject = after == null ? change.before() : after;
-        if (store != null && subject != null) {
+        if (store != null && subject != null && provisional.admits(subject.id(), after)) {
             store.changed(subject.id(), after);
         }
         if (after != null && after.writer() != replica) {
@@ -283,6 +285,11 @@ public final class NodeSharedState implements State, Feature {
             dropped.clear();
             unkept.forEach(this::keep);
             unkept.clear();
+        }
+        if (store != null) {
+            for (Entry version : provisional.takeFinal()) {
+                store.changed(version.id(), version);
+            }
         }
         stateLog.endTurn();
         if (changed) {
