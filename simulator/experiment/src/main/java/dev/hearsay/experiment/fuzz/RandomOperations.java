@@ -277,10 +277,14 @@ final class RandomOperations {
         add("restore", keys("who", some(), "copied-at", Dice.millis(Math.max(0, at - tempo.span(dice)))));
     }
 
-    /** One machine has the wrong time, or all that share a time server. A store may be copied meanwhile. */
+    /** One machine has the wrong time, or all that share a time server, perhaps from one boot to the next. A store may be copied meanwhile. */
     private void setClock() {
         String who = named(dice.chance(70) ? 1 : dice.between(1, members));
         add("set-clock", keys("who", who, "by", sign() + dice.spread(1, 3_600) + "s"));
+        if (!avoided.contains(Kind.START) && dice.chance(40)) {
+            reboot(who, at);
+            reboot(who, at + lasting);
+        }
         if (stores && Collections.disjoint(avoided, List.of(Kind.START, Kind.CRASH)) && losesDisks(50)) {
             String copiedAt = Dice.millis(at + lasting * dice.between(0, 100) / 100);
             faults.add(keys(
@@ -288,6 +292,13 @@ final class RandomOperations {
                     "for", dice.millis(100, 60_000),
                     "restore", keys("who", "n" + namedFrom, "copied-at", copiedAt)));
         }
+    }
+
+    /** Restarts members so that they are down at that time. */
+    private void reboot(String who, long when) {
+        long half = dice.spread(10, Math.max(10, Math.min(30_000, lasting / 3)));
+        String start = Dice.millis(Math.max(0, when - half));
+        faults.add(keys("at", start, "for", Dice.millis(2 * half), stopsGracefully() ? "leave" : "crash", who));
     }
 
     /** A supervisor kills a process that is leaving, and starts the next one. */
