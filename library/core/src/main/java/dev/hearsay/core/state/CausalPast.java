@@ -44,6 +44,11 @@ final class CausalPast {
         seen.note(version);
     }
 
+    /** Notes a stamp that an earlier process of this node has seen. */
+    void note(long origin, long stamp) {
+        seen.note(origin, stamp);
+    }
+
     /** Notes a version from another member. */
     void onArrival(Entry version, long now) {
         if (open != null && (copiedAt == null || now - copiedAt >= COPY_NANOS)) {

@@ -69,6 +69,13 @@ final class DeferredEntries {
         since = now;
     }
 
+    /** Notes the stamp of a version that the store once had. */
+    void onErased(long origin, long stamp, long now) {
+        if (stamp > HybridClock.at(context.clock().wallMillis(now))) {
+            stored.note(origin, stamp);
+        }
+    }
+
     /** Defers an entry if it is ahead of the clock, and returns whether it did. */
     boolean waits(Entry entry, boolean own, long now) {
         if (entry.time() > HybridClock.at(context.clock().wallMillis(now))) {

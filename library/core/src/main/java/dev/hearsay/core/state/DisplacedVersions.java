@@ -69,9 +69,13 @@ final class DisplacedVersions {
                         && !future.yields(displaced.version, arrived, now));
     }
 
-    /** Returns whether an own version would also have lost with right clocks, as when both were set back together. */
+    /**
+     * Returns whether an own version would also have lost with right clocks, as when both were set back together. It is
+     * corrected instead, which is possible once its origin has ended.
+     */
     private boolean isEarlier(Entry version, Correction correction) {
         return version.writer() == context.replica()
+                && version.origin() != context.origin()
                 && HybridClock.millis(version.stamp()) - context.clock().setBackMillis()
                         <= HybridClock.millis(correction.right());
     }

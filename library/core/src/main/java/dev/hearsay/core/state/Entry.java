@@ -128,8 +128,7 @@ public record Entry(
 
     /** Returns this new entry, with a {@link #floor} if it needs one to rank above {@code before}. */
     Entry above(Entry before) {
-        long height = Math.max(before.stamp, before.floor());
-        return withFloor(stamp > before.stamp ? height : height + 1);
+        return withFloor(stamp > before.stamp ? before.height() : before.height() + 1);
     }
 
     /** Returns this new entry, which keeps the {@link #floor} of the version that it follows. */
@@ -137,8 +136,12 @@ public record Entry(
         return before == null || before.floor() == 0 ? this : above(before);
     }
 
+    private long height() {
+        return Math.max(stamp, floor());
+    }
+
     private Entry withFloor(long floor) {
-        return floor > Math.max(stamp, floor()) ? withExtra(origin(), issued(), floor) : this;
+        return floor > height() ? withExtra(origin(), issued(), floor) : this;
     }
 
     /** Returns this new entry with a record of what it has {@link #replaced}. */
@@ -224,6 +227,11 @@ public record Entry(
         return Long.compareUnsigned(hash, other.hash) > 0;
     }
 
+    /** As {@link #supersedes}, except that a version which is known to have replaced a greater stamp ranks as that. */
+    public boolean outranks(Entry other) {
+        return height() == other.height() ? supersedes(other) : height() > other.height();
+    }
+
     /** Returns whether this is neither deleted nor expired at that time, in milliseconds since 1970. */
     public boolean holds(long wallMillis) {
         return !deleted && (expires == 0 || wallMillis < expires);
@@ -239,7 +247,7 @@ public record Entry(
         }
         return expires == 0 || expires > HybridClock.MAX_MILLIS
                 ? Long.MAX_VALUE
-                : Math.max(Math.max(stamp, floor()), HybridClock.at(expires));
+                : Math.max(height(), HybridClock.at(expires));
     }
 
     /** Returns the memory that this entry takes, in bytes. */

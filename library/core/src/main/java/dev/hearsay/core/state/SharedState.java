@@ -14,6 +14,7 @@ import dev.hearsay.core.state.Merging.Outcome;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -149,6 +150,18 @@ public final class SharedState {
         syncPoints.restore(inStep);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
+    }
+
+    /**
+     * Loads the last stamp of each origin among the versions that were {@linkplain Origins#isErased erased} from the store. After
+     * clocks were set back, those would look new. Call it with {@link #restore}.
+     */
+    public void restoreOrigins(Map<Long, Long> erased, long now) {
+        erased.forEach((origin, stamp) -> {
+            past.note(origin, stamp);
+            future.seen().note(origin, stamp);
+            deferred.onErased(origin, stamp, now);
+        });
     }
 
     /** Returns the restored entries that are stamped ahead of the clock. They are merged when it catches up. */

@@ -45,6 +45,7 @@ class FloorTest {
             int latest = 0;
             for (Entry version : arriving) {
                 replica.merge(version, LATER);
+                assertEquals(history.indexOf(version) > latest, version.outranks(history.get(latest)));
                 latest = Math.max(latest, history.indexOf(version));
                 assertEquals(history.get(latest), replica.table.find(ID), "seed " + seed);
             }

@@ -6,14 +6,16 @@ import dev.hearsay.core.state.EntryId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.FileStore;
 import org.h2.mvstore.MVMap;
@@ -42,6 +44,9 @@ final class MvStoreFile implements EntryStore {
     private static final String FORMAT_MARK = "format";
     private static final String REPLICAS_MARK = "replicas";
     private static final String SYNCED_MARK = "synced";
+
+    /** Pairs of an origin and its last stamp. Earlier releases neither read nor update it. */
+    private static final String ORIGINS_MARK = "origins";
 
     /** 1 if there are entries. The library takes a map whose root it cannot find for an empty one. */
     private static final String FILLED_MARK = "filled";
@@ -195,9 +200,22 @@ final class MvStoreFile implements EntryStore {
         return numbers.hasNext() ? numbers.next() : 0;
     }
 
+    private Map<Long, Long> origins() {
+        List<Long> numbers = numbers(ORIGINS_MARK);
+        Map<Long, Long> origins = new LinkedHashMap<>();
+        for (int i = 0; i + 1 < numbers.size(); i += 2) {
+            origins.put(numbers.get(i), numbers.get(i + 1));
+        }
+        return origins;
+    }
+
+    private static String text(Stream<Long> numbers) {
+        return numbers.map(Long::toHexString).collect(Collectors.joining(","));
+    }
+
     /** Reads a mark: hexadecimal numbers, separated by commas. */
-    private Set<Long> numbers(String mark) {
-        Set<Long> numbers = new LinkedHashSet<>();
+    private List<Long> numbers(String mark) {
+        List<Long> numbers = new ArrayList<>();
         @Nullable String text = "";
         try {
             text = marks == null ? null : marks.get(mark);
@@ -234,7 +252,8 @@ final class MvStoreFile implements EntryStore {
                     reading.reason(),
                     all.size());
         }
-        Marks read = new Marks(numbers(REPLICAS_MARK), incomplete ? 0 : number(SYNCED_MARK));
+        Marks read =
+                new Marks(new LinkedHashSet<>(numbers(REPLICAS_MARK)), incomplete ? 0 : number(SYNCED_MARK), origins());
         return new Kept(all, read, reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0));
     }
 
@@ -247,9 +266,11 @@ final class MvStoreFile implements EntryStore {
                 beside.put(FORMAT_MARK, Integer.toHexString(FORMAT));
                 formatDue = false;
             }
+            beside.put(REPLICAS_MARK, text(written.replicas().stream()));
             beside.put(
-                    REPLICAS_MARK,
-                    written.replicas().stream().map(Long::toHexString).collect(Collectors.joining(",")));
+                    ORIGINS_MARK,
+                    text(written.origins().entrySet().stream()
+                            .flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
             beside.put(ON_DISK_MARK, Long.toHexString(versionOnDisk));
             beside.put(SYNCED_MARK, Long.toHexString(written.synced()));
             changes.forEach((id, entry) -> {

@@ -64,6 +64,8 @@ public final class StoreMerge {
     private static Marks marks(Marks one, Marks other) {
         Set<Long> replicas = new LinkedHashSet<>(one.replicas());
         replicas.addAll(other.replicas());
-        return new Marks(replicas, Math.min(one.synced(), other.synced()));
+        Map<Long, Long> origins = new LinkedHashMap<>(one.origins());
+        other.origins().forEach((origin, stamp) -> origins.merge(origin, stamp, Math::max));
+        return new Marks(replicas, Math.min(one.synced(), other.synced()), origins);
     }
 }

@@ -4,6 +4,7 @@ import dev.hearsay.HearsayException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Origins;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
 import dev.hearsay.node.state.StateStore;
@@ -70,6 +71,7 @@ public final class StoreWriter implements StateStore {
     /** The pending changes whose write has failed before. Their callers have been told. */
     private final Set<EntryId> refused = new HashSet<>();
 
+    private final Origins origins = new Origins();
     private Set<Long> replicas = Set.of();
     private long synced;
     private long syncedWritten;
@@ -98,6 +100,7 @@ public final class StoreWriter implements StateStore {
         this.kept = kept;
         this.synced = kept.marks().synced();
         this.syncedWritten = synced;
+        kept.marks().origins().forEach(origins::note);
         this.bytes = store.bytes();
     }
 
@@ -137,6 +140,18 @@ public final class StoreWriter implements StateStore {
     @Override
     public long synced() {
         return kept.marks().synced();
+    }
+
+    @Override
+    public Map<Long, Long> origins() {
+        return kept.marks().origins();
+    }
+
+    @Override
+    public void erased(Entry version) {
+        synchronized (lock) {
+            origins.note(version);
+        }
     }
 
     @Override
@@ -279,7 +294,8 @@ public final class StoreWriter implements StateStore {
             for (long left = left(since); left > 0; left = left(since)) {
                 lock.wait(left == FOR_EVER ? 0 : TimeUnit.NANOSECONDS.toMillis(left) + 1);
             }
-            Batch batch = new Batch(pending, Set.copyOf(refused), waiting, new Marks(replicas, synced), closing);
+            Batch batch = new Batch(
+                    pending, Set.copyOf(refused), waiting, new Marks(replicas, synced, origins.latest()), closing);
             pending = new LinkedHashMap<>();
             refused.clear();
             waiting = new ArrayList<>();

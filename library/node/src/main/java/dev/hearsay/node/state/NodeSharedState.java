@@ -19,6 +19,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
+import dev.hearsay.core.state.Origins;
 import dev.hearsay.core.state.Quarantine;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
@@ -145,6 +146,7 @@ public final class NodeSharedState implements State, Feature {
         if (store != null) {
             List<Entry> kept = store.takeEntries();
             Set<Long> writers = store.writtenBy();
+            state.restoreOrigins(store.origins(), now);
             int refused = state.restore(kept, store.synced(), writers, now, out);
             if (refused > 0) {
                 log.warn(
@@ -259,7 +261,11 @@ public final class NodeSharedState implements State, Feature {
 
     private void keep(Event.StateChanged change) {
         Entry after = change.after();
-        Entry subject = after == null ? change.before() : after;
+        Entry before = change.before();
+        if (store != null && before != null && Origins.isErased(before, after)) {
+            store.erased(before);
+        }
+        Entry subject = after == null ? before : after;
         if (store != null && subject != null && provisional.admits(subject.id(), after)) {
             store.changed(subject.id(), after);
         }

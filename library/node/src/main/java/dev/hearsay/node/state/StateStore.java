@@ -21,6 +21,9 @@ public interface StateStore {
     /** Returns the stamp up to which another member had everything; 0 if that is not known. */
     long synced();
 
+    /** Returns the last stamp of the latest origins among the {@link #erased} versions, as they were stored. */
+    Map<Long, Long> origins();
+
     /** Starts to store changes. The writers are the processes whose writes may exist nowhere else. */
     void begin(Set<Long> writers);
 
@@ -30,6 +33,9 @@ public interface StateStore {
      * @throws IllegalStateException if it cannot
      */
     void admit();
+
+    /** Records the origin and stamp of a version, no later than the change that follows and replaces it. */
+    void erased(Entry version);
 
     /** Stores a change. The entry is null if it was dropped. */
     void changed(EntryId id, @Nullable Entry after);

@@ -3,20 +3,23 @@ package dev.hearsay.sim.cluster;
 import dev.hearsay.core.state.Entry;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** An immutable copy of a machine's state store, as a backup of its file is. See {@link SimulatedClusters#copyStore}. */
 public final class StoreCopy {
     /** The store of a new machine. */
-    public static final StoreCopy EMPTY = new StoreCopy(List.of(), Collections.emptySet(), 0);
+    public static final StoreCopy EMPTY = new StoreCopy(List.of(), Collections.emptySet(), 0, Collections.emptyMap());
 
     final List<Entry> entries;
     final Set<Long> writers;
     final long synced;
+    final Map<Long, Long> origins;
 
-    StoreCopy(List<Entry> entries, Set<Long> writers, long synced) {
+    StoreCopy(List<Entry> entries, Set<Long> writers, long synced, Map<Long, Long> origins) {
         this.entries = entries;
         this.writers = writers;
         this.synced = synced;
+        this.origins = origins;
     }
 }

@@ -2,6 +2,7 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Origins;
 import dev.hearsay.node.state.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ final class VirtualStore implements StateStore {
     private static final long SAVE_STAMP_NANOS = 30_000_000_000L;
 
     private final Map<EntryId, Entry> entries = new TreeMap<>();
+    private final Origins origins = new Origins();
     private Set<Long> writers;
     private long savedStamp;
     private long stamp;
@@ -33,6 +35,7 @@ final class VirtualStore implements StateStore {
         content.entries.forEach(entry -> entries.put(entry.id(), entry));
         writers = content.writers;
         savedStamp = content.synced;
+        content.origins.forEach(origins::note);
     }
 
     /** Gives the store to a process that is starting. */
@@ -44,7 +47,7 @@ final class VirtualStore implements StateStore {
     }
 
     StoreCopy copy() {
-        return new StoreCopy(List.copyOf(entries.values()), writers, savedStamp);
+        return new StoreCopy(List.copyOf(entries.values()), writers, savedStamp, origins());
     }
 
     @Override
@@ -60,6 +63,16 @@ final class VirtualStore implements StateStore {
     @Override
     public long synced() {
         return savedStamp;
+    }
+
+    @Override
+    public Map<Long, Long> origins() {
+        return origins.latest();
+    }
+
+    @Override
+    public void erased(Entry version) {
+        origins.note(version);
     }
 
     @Override
