@@ -221,10 +221,12 @@ final class Candidate {
                 .mapToLong(each -> each.at - now.nanos())
                 .max()
                 .orElse(0);
-        request.token = Tokens.choose(heard.values().stream()
+        List<Tokens> recent = heard.values().stream()
                 .filter(each -> each.at - now.nanos() > latest - STALE)
                 .map(Heard::tokens)
-                .toList());
+                .toList();
+        // An attempt that cannot win would hold its votes for a round, and starve a candidate that can.
+        request.token = recent.size() < voters.majority() ? Tokens.PROBE : Tokens.choose(recent);
         request.phase = Phase.ASKING;
         request.freed = false;
         request.attempt = random.nextLong();
@@ -260,7 +262,9 @@ final class Candidate {
             out.taken(request.id);
         } else if (!request.waits && now.nanos() - request.began >= TRY_FOR) {
             requests.remove(request.id);
-            out.failed(request.id, "no majority of the voters has agreed within 10 s (" + describe(round) + ")");
+            out.failed(
+                    request.id,
+                    "no majority of the voters has agreed within 10 s (" + describe(round, request.token) + ")");
         } else if (blocked) {
             // A voter that was silent may be back before the refusals end.
             long longest = votes.size() < voters.names().size() ? ROUND : Voter.TERM;
@@ -276,7 +280,7 @@ final class Candidate {
         }
     }
 
-    private String describe(Round round) {
+    private String describe(Round round, long token) {
         return voters.names().stream()
                 .map(voter -> {
                     Vote vote = round.votes.get(voter);
@@ -285,7 +289,8 @@ final class Candidate {
                                     ? "no answer"
                                     : switch (vote.verdict()) {
                                         case DISAGREES -> "members name different voters";
-                                        case BAD_TOKEN -> "the voters' clocks disagree";
+                                        case BAD_TOKEN ->
+                                            token == Tokens.PROBE ? "agreed" : "the voters' clocks disagree";
                                         case FULL -> "at its limit of " + Voter.MAX_VOTES + " leases";
                                         default -> vote.verdict().name().toLowerCase(Locale.ROOT);
                                     });

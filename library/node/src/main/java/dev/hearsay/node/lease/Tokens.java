@@ -4,6 +4,9 @@ import java.util.Collection;
 
 /** The tokens that a voter accepts for a new lease: those above the floor, up to the ceiling. */
 record Tokens(long floor, long ceiling) {
+    /** Below every floor. A proposal with it learns the voters' tokens, and takes no vote. */
+    static final long PROBE = 1;
+
     boolean accepts(long token) {
         return token > floor && token <= ceiling;
     }
@@ -13,7 +16,7 @@ record Tokens(long floor, long ceiling) {
      * wall clocks as they can. One voter with a wrong clock is outvoted.
      */
     static long choose(Collection<Tokens> voters) {
-        long best = 1;
+        long best = PROBE;
         long bestVotes = 0;
         for (Tokens each : voters) {
             long token = each.floor + 1;
