@@ -142,6 +142,7 @@ final class Router implements Message.Receiver, Timer.Handler {
     public void onProtocolPeriod(long now, Outbox out) {
         node.detector.onProtocolPeriod(now, out);
         node.membership.tendDamped(now, out);
+        node.intents.onProtocolPeriod(node.membership);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Serf's intents: who means to leave and who means to stay, ordered by Lamport time.
@@ -31,6 +32,12 @@ public final class Intents {
     /** Stands for the incarnation of an intent that names none. No member has this one. */
     public static final long UNBOUND = 0;
 
+    /** The protocol periods after which all members have normally heard that this node is back. */
+    private static final int REPEAT_JOIN_AFTER = 5;
+
+    /** More than the exchanges of that time add to the Lamport time of a leave. A guess. */
+    private static final int JOIN_LEAD = 16;
+
     private final NodeContext node;
     private final MemberTable table;
     private final Rumors rumors;
@@ -44,6 +51,9 @@ public final class Intents {
 
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private final LamportClock clock;
+
+    /** The protocol periods until the join intent is repeated; 0 if none is due. */
+    private int repeatJoinIn;
 
     /** An incarnation that means to leave, and whether the intent named it. */
     private record Leaver(long incarnation, boolean named) {}
@@ -104,6 +114,28 @@ public final class Intents {
 
     /** Announces that this node stays, with a time later than any of its earlier intents. */
     public void announceJoin(String self) {
+        tellJoin(self);
+        repeatJoinIn = REPEAT_JOIN_AFTER;
+    }
+
+    /**
+     * Repeats a join intent for Serf, with a later time. Serf raises the time of a leave in each exchange with a member that has
+     * not heard of the return. If that reaches the time of the join, it shows this node as leaving for good.
+     */
+    public void onProtocolPeriod(Membership membership) {
+        if (repeatJoinIn > 0 && --repeatJoinIn == 0 && !membership.leaving() && hasSerfMember()) {
+            clock.witness(clock.time() + JOIN_LEAD);
+            tellJoin(membership.self().name());
+        }
+    }
+
+    private boolean hasSerfMember() {
+        return IntStream.range(0, table.size())
+                .mapToObj(table::at)
+                .anyMatch(member -> !node.peers().can(member, Peers.Ability.DIFFERENCES));
+    }
+
+    private void tellJoin(String self) {
         long time = clock.tick();
         statusTimes.put(self, time);
         tell(self, new Message.JoinIntent(time, self));

@@ -40,7 +40,7 @@ final class Pool implements AutoCloseable {
         for (String name : OTHERS) {
             await(name, "alive");
         }
-        setTag("x1");
+        serf("x1", "tags", "-set=role=web");
         await("x1", "alive {role=web}");
         agent("x2").kill();
         await("x2", "failed");
@@ -48,6 +48,9 @@ final class Pool implements AutoCloseable {
         await("x2", "alive");
         leave("x3");
         start("x3", kind);
+        if (kind == Kind.SERF) {
+            repeatJoin("x3");
+        }
         await("x3", "alive");
         agent("x1").pause();
         await("x1", "failed");
@@ -58,6 +61,16 @@ final class Pool implements AutoCloseable {
         await("x2", "failed");
         await("x3", "failed");
         leave("x1");
+    }
+
+    /** Serf announces a return once. If an exchange raises the old leave to that time, the member stays marked as leaving. */
+    private void repeatJoin(String name) throws Exception {
+        for (AgentProcess agent : agents.values()) {
+            Await.until(name + " is back", BOUND, () -> !agent.view(name).startsWith("left"));
+        }
+        for (String watcher : WATCHERS) {
+            serf(name, "join", host(watcher));
+        }
     }
 
     private void leave(String name) throws Exception {
@@ -97,23 +110,28 @@ final class Pool implements AutoCloseable {
         return agent;
     }
 
-    private void setTag(String name) throws IOException, InterruptedException {
+    private void serf(String name, String command, String argument) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(
-                        "serf", "tags", "-rpc-addr=" + agent(name).rpc(), "-set=role=web")
+                        "serf", command, "-rpc-addr=" + agent(name).rpc(), argument)
                 .redirectErrorStream(true)
                 .start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
-            throw new AssertionError("serf tags said: " + said);
+            throw new AssertionError("serf " + command + " said: " + said);
         }
     }
 
-    private void await(String name, String view) {
+    private void await(String name, String view) throws Exception {
         for (String watcher : WATCHERS) {
-            Await.until(
-                    watcher + " sees " + name + " " + view,
-                    BOUND,
-                    () -> agent(watcher).view(name).startsWith(view));
+            try {
+                Await.until(
+                        watcher + " sees " + name + " " + view,
+                        BOUND,
+                        () -> agent(watcher).view(name).startsWith(view));
+            } catch (AssertionError e) {
+                throw new AssertionError(
+                        e.getMessage() + "; it shows " + agent(watcher).view(name), e);
+            }
         }
     }
 
