@@ -123,7 +123,7 @@ public record Entry(
      */
     long floor() {
         long replaced = replaced();
-        return replaced != Long.MAX_VALUE && replaced > stamp ? replaced : 0;
+        return replaced != Long.MAX_VALUE && replaced >= stamp ? replaced + 1 : 0;
     }
 
     /** Returns this new entry, with a {@link #floor} if it needs one to rank above {@code before}. */
@@ -141,7 +141,7 @@ public record Entry(
     }
 
     private Entry withFloor(long floor) {
-        return floor > height() ? withExtra(origin(), issued(), floor) : this;
+        return floor > height() ? withExtra(origin(), issued(), floor - 1) : this;
     }
 
     /** Returns this new entry with a record of what it has {@link #replaced}. */

@@ -54,6 +54,12 @@ class FloorTest {
     }
 
     @Test
+    void the_stored_field_is_the_stamp_that_was_replaced() {
+        assertEquals(stored.stamp(), behind.replaced());
+        assertEquals(behind, written(30 - MONTH, 5).replacing(stored));
+    }
+
+    @Test
     void concurrent_successors_are_ordered_by_time() {
         Entry later = written(60 - MONTH, 9).following(behind);
         reader.merge(written(50 - MONTH, 7).following(written(40 - MONTH, 7).following(behind)), LATER);
