@@ -1,6 +1,6 @@
 package dev.hearsay.core.state;
 
-import java.util.List;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,12 +60,8 @@ final class CausalPast {
     }
 
     private long[] copy() {
-        List<Long> latest = seen.after(0);
-        long[] copy = new long[2 * Math.min(latest.size(), Correction.MAX_ORIGINS)];
-        for (int i = 0; i < copy.length; i += 2) {
-            copy[i] = latest.get(i / 2);
-            copy[i + 1] = seen.last(copy[i]);
-        }
-        return copy;
+        return seen.latest().entrySet().stream()
+                .flatMapToLong(each -> LongStream.of(each.getKey(), each.getValue()))
+                .toArray();
     }
 }

@@ -131,8 +131,7 @@ final class Merging {
             giveUp(entry, now, out);
             return Outcome.KNOWN;
         }
-        // Earlier releases drop the floor when they overwrite a version, so theirs would lose until their clocks pass
-        // it.
+        // Earlier releases drop the floor when they overwrite a version, and would lose until their clocks pass it.
         order.limitFloors(future.hasEarlierRelease(now) ? HybridClock.at(clock.wallMillis(now)) : Long.MAX_VALUE);
         Reason wrong = wrong(entry, now);
         Entry known = table.find(entry.id());
