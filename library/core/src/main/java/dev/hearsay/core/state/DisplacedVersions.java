@@ -1,6 +1,7 @@
 package dev.hearsay.core.state;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,47 +45,64 @@ final class DisplacedVersions {
         }
     }
 
-    /** Returns the version to merge when {@code arrived} meets the table's: itself, or a greater one that was displaced. */
-    Entry greatest(Entry arrived, Entry known, long now) {
+    /**
+     * Returns the version to merge when {@code arrived} meets the table's: itself, or a greater one that was displaced. Returns
+     * null while a displaced version can neither return nor be corrected, because its origin has not ended.
+     */
+    @Nullable Entry greatest(Entry arrived, Entry known, long now) {
+        if (versions.isEmpty() || !order.demotes(known, arrived)) {
+            return arrived;
+        }
         Entry greatest = arrived;
-        if (!versions.isEmpty() && order.demotes(known, arrived)) {
-            for (Displaced each : versions) {
-                Entry version = each.version;
-                if (version.id().equals(known.id())
-                        && order.supersedes(version, greatest)
-                        && mayReturn(each, arrived, known, now)) {
-                    greatest = version;
-                }
+        for (Displaced each : versions) {
+            Entry version = each.version;
+            if (!version.id().equals(known.id()) || !order.supersedes(version, greatest)) {
+                continue;
+            }
+            if (!isAhead(version, now) || mayReturn(each, arrived, now)) {
+                greatest = version;
+            } else if (version.origin() == context.origin()) {
+                return null;
             }
         }
         return greatest;
     }
 
     /** A version that is ahead itself returns only if it lost to the corrected origin, and no new write overtakes it. */
-    private boolean mayReturn(Displaced displaced, Entry arrived, Entry known, long now) {
-        return !future.isAhead(displaced.version, now)
-                || (order.corrections(known).stream()
-                                .map(VersionOrder::read)
-                                .anyMatch(each -> each.endsWith(displaced.by) && !isEarlier(displaced.version, each))
-                        && !future.yields(displaced.version, arrived, now));
+    private boolean mayReturn(Displaced displaced, Entry arrived, long now) {
+        Entry version = displaced.version;
+        return order.corrections(version).stream()
+                        .map(VersionOrder::read)
+                        .filter(each -> each.endsWith(displaced.by))
+                        .anyMatch(each -> mayBeLater(version, each) || isMissed(arrived, each))
+                && !future.yields(version, arrived, now);
     }
 
-    /**
-     * Returns whether an own version would also have lost with right clocks, as when both were set back together. It is
-     * corrected instead, which is possible once its origin has ended.
-     */
-    private boolean isEarlier(Entry version, Correction correction) {
-        return version.writer() == context.replica()
-                && version.origin() != context.origin()
-                && HybridClock.millis(version.stamp()) - context.clock().setBackMillis()
-                        <= HybridClock.millis(correction.right());
+    /** Returns whether a version might have beaten the corrected one with right clocks. Only the own error is known. */
+    private boolean mayBeLater(Entry version, Correction correction) {
+        return version.writer() != context.replica()
+                || HybridClock.millis(version.stamp()) - context.clock().setBackMillis()
+                        > HybridClock.millis(correction.right());
     }
 
-    /** Returns the displaced versions of an entry that are ahead of the clock. */
+    /** Returns whether an old version, which a displaced one may have overwritten, ranks above the corrected one. */
+    private boolean isMissed(Entry version, Correction correction) {
+        return version.stamp() > correction.right() && future.seen().includes(version);
+    }
+
+    /** Returns the displaced versions of an entry whose stamps are ahead. */
     List<Entry> ahead(EntryId id, long now) {
         return versions.stream()
                 .map(Displaced::version)
-                .filter(version -> version.id().equals(id) && future.isAhead(version, now))
+                .filter(version -> version.id().equals(id) && isAhead(version, now))
                 .toList();
+    }
+
+    private boolean isAhead(Entry version, long now) {
+        return future.isAhead(version, now)
+                || order.corrections(version).stream()
+                        .max(Comparator.comparingLong(Entry::stamp))
+                        .filter(last -> future.isAheadOf(last, version, now))
+                        .isPresent();
     }
 }

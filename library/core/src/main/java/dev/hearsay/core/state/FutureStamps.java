@@ -54,6 +54,11 @@ final class FutureStamps {
         return entry.stamp() > latest || entry.time() > latest;
     }
 
+    /** Returns whether a version is ahead of the clock that wrote a correction, while this node doubts its own. */
+    boolean isAheadOf(Entry correction, Entry version, long now) {
+        return version.stamp() > correction.stamp() + HybridClock.at(skewMillis) && others.mayBeAhead(now);
+    }
+
     /**
      * Returns whether data is ahead, or has only just ceased to be. That is when members pass on the old versions of a
      * wrong clock.

@@ -256,6 +256,10 @@ public final class SharedState {
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before, now);
+        if (entry == null) {
+            // A later comparison brings it again.
+            return Outcome.KNOWN;
+        }
         if (entry.hash() != arrived.hash() && future.isAhead(entry, now)) {
             // It was in the table before the clock was set back.
             unreplicated.replaced(before);
