@@ -111,10 +111,7 @@ final class Corrections {
         long owner = entry.id().owner();
         for (long origin : past.after(since)) {
             if (owner == 0 || Origins.isOf(owner, origin)) {
-                long last = Math.min(past.last(origin), before.stamp());
-                // An origin that is not ahead may have overwritten the overtaking version already.
-                boolean mayFollow = right < entry.stamp() && past.last(origin) <= future.latest(now);
-                name(origins, origin, mayFollow ? Math.min(last, before.replaced()) : last);
+                name(origins, origin, Math.min(past.last(origin), before.stamp()));
             }
         }
         // The present origin may still issue such stamps, and so may earlier releases, which never change theirs.

@@ -25,7 +25,7 @@ final class FutureStamps {
     /** Hashes of the versions that gave way. */
     private final Set<Long> gaveWay = new LinkedHashSet<>();
 
-    /** Covers the versions that were replaced here, and those that a member had when its clock was set back. */
+    /** Covers the versions that have lost here, and those that a member had when its clock was set back. */
     private final Origins seen = new Origins();
 
     FutureStamps(StateContext context, OtherClocks others) {
@@ -83,7 +83,14 @@ final class FutureStamps {
      * any other process, which most members believe. A member that runs states its facts again.
      */
     boolean yields(Entry known, Entry entry, long now) {
-        if (entry.stamp() == known.stamp() || entry.floor() < known.floor() || !canGoNow(known, now)) {
+        if (entry.stamp() == known.stamp()) {
+            return false;
+        }
+        if (!isAhead(known, now)) {
+            // Its stamp may be ahead as well, and would look new once this clock is set back.
+            seen.note(entry);
+        }
+        if (entry.floor() < known.floor() || !canGoNow(known, now)) {
             return false;
         }
         if (isAlmostAhead(entry, now)) {
