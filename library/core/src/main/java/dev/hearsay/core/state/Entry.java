@@ -140,7 +140,8 @@ public record Entry(
         return Math.max(stamp, floor());
     }
 
-    private Entry withFloor(long floor) {
+    /** Returns this new entry, which ranks at least as that stamp. */
+    Entry withFloor(long floor) {
         return floor > height() ? withExtra(origin(), issued(), floor - 1) : this;
     }
 

@@ -42,7 +42,17 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            return new Written(entry.stamped(when, error), known, first, previous, at, clock.wallMillis(at), past);
+            Entry right = entry.stamped(when, error).withFloor(floor(clock, latest));
+            return new Written(right, known, first, previous, at, clock.wallMillis(at), past);
+        }
+
+        /**
+         * Returns the floor of a map write whose predecessor is ahead too: stores may hold earlier versions that this node never
+         * saw, and so cannot correct. A write that most members were refusing gets none, as it would beat their later ones.
+         */
+        private long floor(HybridClock clock, long latest) {
+            boolean refused = entry.replaced() != Long.MAX_VALUE && at < clock.setBackAt();
+            return entry.id().kind() == StateKind.MAP && after > latest && !refused ? after + 1 : 0;
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */
