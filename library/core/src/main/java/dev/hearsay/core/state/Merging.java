@@ -29,7 +29,7 @@ final class Merging {
         OVER,
         /** It is stamped ahead of the clock, and a later write with a lesser stamp has replaced it. */
         GAVE_WAY,
-        /** It was refused, because there is no room or because it fails a check. */
+        /** It was refused, because there is no room, it fails a check, or it is postponed. */
         REFUSED
     }
 
@@ -112,6 +112,12 @@ final class Merging {
     /** Returns how often this node has refused an entry. An exchange during which this grows is incomplete. */
     int refusals() {
         return refusals;
+    }
+
+    /** Refuses an entry for the moment. Its sender stays responsible for it, and a later comparison brings it again. */
+    Outcome postpone() {
+        refusals++;
+        return Outcome.REFUSED;
     }
 
     /** Merges an entry from another node. */

@@ -51,6 +51,12 @@ final class OtherClocks {
 
     private @Nullable Long earlierReleaseAt;
 
+    /** The latest time that most members' clocks have shown, in milliseconds since 1970. */
+    private long reached;
+
+    /** The same by too few clocks for a verdict, which is all that a newcomer has. It is void if the first verdict is "ahead". */
+    private long presumed;
+
     /** The offset that was last reported to the application. */
     private long told;
 
@@ -91,6 +97,28 @@ final class OtherClocks {
         }
         least = Collections.min(shown.values());
         greatest = Collections.max(shown.values());
+        presume(wallMillis);
+        noteReached(now);
+    }
+
+    /** Takes one member's wall time for that of most, unless this node has ever heard enough clocks. The reading may be stale. */
+    void presume(long wallMillis) {
+        if (reached == 0) {
+            presumed = Math.max(presumed, wallMillis);
+        }
+    }
+
+    private void noteReached(long now) {
+        long ahead = ahead(now);
+        if (ahead != 0 || agree(now)) {
+            presumed = reached == 0 && ahead > 0 ? 0 : presumed;
+            reached = Math.max(reached, clock.wallMillis(now) - ahead);
+        }
+    }
+
+    /** Returns the greatest stamp that most members would have accepted at some time, even if their clocks were set back since. */
+    long accepted() {
+        return HybridClock.at(Math.max(reached, presumed) + skewMillis);
     }
 
     /**
@@ -121,6 +149,9 @@ final class OtherClocks {
     boolean agree(long now) {
         if (tooFew()) {
             return false;
+        }
+        if (allClose(now)) {
+            return true;
         }
         List<Long> all = differences(now);
         return all.get((all.size() - 1) / 2) >= -skewMillis && all.get(all.size() / 2) <= skewMillis;
@@ -161,6 +192,7 @@ final class OtherClocks {
 
     /** Tells the application when this node's clock goes wrong, and when it is right again. */
     void tell(long now, Outbox out) {
+        noteReached(now);
         long ahead = ahead(now);
         if (Long.signum(ahead) != Long.signum(told) && (ahead != 0 || agree(now))) {
             told = ahead;

@@ -67,7 +67,7 @@ final class Restamping {
         table.entries().values().forEach(future.seen()::note);
         write(corrections.forSetBack(now), now, out);
         List<UnreplicatedWrites.Restamped> restamped =
-                unreplicated.setRight(clock, latest, latest - HybridClock.at(clock.wallMillis(now)));
+                unreplicated.setRight(clock, latest, others.accepted(), latest - HybridClock.at(clock.wallMillis(now)));
         for (UnreplicatedWrites.Restamped write : restamped) {
             Entry entry = write.entry();
             Origins past = write.past().origins();

@@ -257,8 +257,7 @@ public final class SharedState {
         Entry before = table.find(arrived.id());
         Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before, now);
         if (entry == null) {
-            // A later comparison brings it again.
-            return Outcome.KNOWN;
+            return merging.postpone();
         }
         if (entry.hash() != arrived.hash() && future.isAhead(entry, now)) {
             // It was in the table before the clock was set back.
@@ -460,6 +459,7 @@ public final class SharedState {
         offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
+            clocks.presume(chunk.settled().wallMillis());
             exchange.onChunk(stream, chunk, now, out);
             handoff.onReply(stream, chunk, now, out);
         } else if (frame instanceof StateFrame.Cells cells) {

@@ -22,6 +22,7 @@ final class UnreplicatedWrites {
      * An unreplicated write.
      *
      * @param after the stamp of the other writer's version that it replaced; 0 if there was none, or {@link #UNKNOWN}
+     * @param inherited the floor that it would have inherited with a lesser stamp
      * @param first the oldest own stamp that it replaced since the wall clock was last set forward; 0 if there was none
      * @param previous the latest own stamp that it replaced; 0 if there was none
      * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
@@ -29,9 +30,16 @@ final class UnreplicatedWrites {
      * @param past what this node had seen then
      */
     private record Written(
-            Entry entry, long after, long first, long previous, long at, long wallMillis, CausalPast.Snapshot past) {
+            Entry entry,
+            long after,
+            long inherited,
+            long first,
+            long previous,
+            long at,
+            long wallMillis,
+            CausalPast.Snapshot past) {
         /** Returns this write with the stamp that it would have had if the clock had been right. */
-        Written setRight(HybridClock clock, long latest, long skew) {
+        Written setRight(HybridClock clock, long latest, long accepted, long skew) {
             long error = at == UNKNOWN ? clock.setBackMillis() : wallMillis - clock.wallMillis(at);
             long when = at == UNKNOWN ? entry.time() - HybridClock.at(error) : HybridClock.at(clock.wallMillis(at));
             // Members take a wrong stamp once their clocks have come close enough to it.
@@ -42,17 +50,24 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            Entry right = entry.stamped(when, error).withFloor(floor(clock, latest));
-            return new Written(right, known, first, previous, at, clock.wallMillis(at), past);
+            Entry right = entry.stamped(when, error).withFloor(inherited).withFloor(floor(clock, latest, accepted));
+            return new Written(right, known, inherited, first, previous, at, clock.wallMillis(at), past);
         }
 
         /**
-         * Returns the floor of a map write whose predecessor is ahead too: stores may hold earlier versions that this node never
-         * saw, and so cannot correct. A write that most members were refusing gets none, as it would beat their later ones.
+         * Returns the floor of a map write that may have replaced versions which this node never saw, and so cannot correct:
+         * others accepted it, or its predecessor is ahead too.
+         * A write that most members were refusing gets none, as it would beat their later ones.
          */
-        private long floor(HybridClock clock, long latest) {
+        private long floor(HybridClock clock, long latest, long accepted) {
             boolean refused = entry.replaced() != Long.MAX_VALUE && at < clock.setBackAt();
-            return entry.id().kind() == StateKind.MAP && after > latest && !refused ? after + 1 : 0;
+            if (entry.id().kind() != StateKind.MAP || refused) {
+                return 0;
+            }
+            if (entry.stamp() <= accepted) {
+                return entry.stamp();
+            }
+            return after > latest ? after + 1 : 0;
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */
@@ -87,17 +102,26 @@ final class UnreplicatedWrites {
     void wrote(@Nullable Entry before, Entry entry, long at, HybridClock clock) {
         Written known = before == null ? null : entries.remove(before);
         long replaced = before == null ? 0 : before.time();
+        long floor = before == null ? 0 : before.floor();
         if (known == null) {
-            add(new Written(entry, replaced, 0, 0, at, clock.wallMillis(at), past.snapshot()));
+            add(new Written(entry, replaced, floor, 0, 0, at, clock.wallMillis(at), past.snapshot()));
         } else {
             long first = known.first > clock.beforeJump() ? known.first : replaced;
-            add(new Written(entry, known.after, first, replaced, at, clock.wallMillis(at), past.snapshot()));
+            add(new Written(
+                    entry,
+                    known.after,
+                    Math.max(floor, known.inherited),
+                    first,
+                    replaced,
+                    at,
+                    clock.wallMillis(at),
+                    past.snapshot()));
         }
     }
 
     /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
-        add(new Written(entry, UNKNOWN, 0, 0, UNKNOWN, 0, past.snapshot()));
+        add(new Written(entry, UNKNOWN, 0, 0, 0, UNKNOWN, 0, past.snapshot()));
     }
 
     private void add(Written written) {
@@ -161,14 +185,15 @@ final class UnreplicatedWrites {
     /**
      * Restamps the writes that are stamped after {@code latest}, once a clock that was ahead has been set back.
      *
+     * @param accepted see {@link OtherClocks#accepted}
      * @param skew the allowed skew, as a difference of stamps
      * @return the restamped entries
      */
-    List<Restamped> setRight(HybridClock clock, long latest, long skew) {
+    List<Restamped> setRight(HybridClock clock, long latest, long accepted, long skew) {
         List<Restamped> restamped = new ArrayList<>();
         for (Written wrong : List.copyOf(entries.values())) {
             if (Math.max(wrong.entry.stamp(), wrong.entry.time()) > latest) {
-                Written right = wrong.setRight(clock, latest, skew);
+                Written right = wrong.setRight(clock, latest, accepted, skew);
                 entries.remove(wrong.entry);
                 add(right);
                 restamped.add(new Restamped(right.entry, right.past, right.since(latest)));
