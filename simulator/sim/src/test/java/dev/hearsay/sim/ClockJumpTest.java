@@ -331,6 +331,22 @@ class ClockJumpTest {
     }
 
     @Test
+    void a_later_write_beats_one_that_a_single_wrong_clock_made_before_it_heard_any_other() {
+        Seeds.each(SEEDS, seed -> {
+            Simulation sim = cluster(5, seed)
+                    .clockErrors(node -> node.index() == 0 ? JUMP : Duration.ZERO)
+                    .start();
+            put(sim, 0, "key", "first");
+            sim.run(SOON);
+            put(sim, 1, "key", "later");
+            sim.run(SOON);
+            set(sim, 0, JUMP.negated());
+            sim.run(JUMP.plus(SOON));
+            everywhere(sim, "key", "later");
+        });
+    }
+
+    @Test
     void a_later_write_stands_although_two_members_with_wrong_clocks_had_overwritten_each_other() {
         Seeds.each(SEEDS, seed -> {
             Simulation sim = cluster(5, seed).start();

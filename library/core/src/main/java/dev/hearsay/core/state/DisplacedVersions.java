@@ -16,19 +16,26 @@ final class DisplacedVersions {
     /** A guess: about a thousand small entries. */
     private static final int MAX_BYTES = 256 << 10;
 
-    /** @param by the origin of the version that replaced it */
-    private record Displaced(Entry version, long by) {}
+    /**
+     * A version that has lost.
+     *
+     * @param by the origin of the version that replaced it
+     * @param past what this node had seen then
+     */
+    record Displaced(Entry version, long by, CausalPast.Snapshot past) {}
 
     private final StateContext context;
     private final VersionOrder order;
     private final FutureStamps future;
+    private final CausalPast past;
     private final Deque<Displaced> versions = new ArrayDeque<>(0);
     private int bytes;
 
-    DisplacedVersions(StateContext context, VersionOrder order, FutureStamps future) {
+    DisplacedVersions(StateContext context, VersionOrder order, FutureStamps future, CausalPast past) {
         this.context = context;
         this.order = order;
         this.future = future;
+        this.past = past;
     }
 
     /** Notes that another member's version has replaced {@code before}. */
@@ -37,7 +44,7 @@ final class DisplacedVersions {
                 && (before.writer() == context.replica() || context.clock().steps() > 1)
                 && StateKind.isData(entry.id().kind())
                 && before.origin() != entry.origin()) {
-            versions.add(new Displaced(before, entry.origin()));
+            versions.add(new Displaced(before, entry.origin(), past.snapshot()));
             bytes += before.bytes();
             while (bytes > MAX_BYTES) {
                 bytes -= versions.remove().version.bytes();
@@ -71,30 +78,14 @@ final class DisplacedVersions {
     /** A version that is ahead itself returns only if it lost to the corrected origin, and no new write overtakes it. */
     private boolean mayReturn(Displaced displaced, Entry arrived, long now) {
         Entry version = displaced.version;
-        return order.corrections(version).stream()
-                        .map(VersionOrder::read)
-                        .filter(each -> each.endsWith(displaced.by))
-                        .anyMatch(each -> mayBeLater(version, each) || isMissed(arrived, each))
+        return order.corrections(version).stream().map(VersionOrder::read).anyMatch(each -> each.endsWith(displaced.by))
                 && !future.yields(version, arrived, now);
     }
 
-    /** Returns whether a version might have beaten the corrected one with right clocks. Only the own error is known. */
-    private boolean mayBeLater(Entry version, Correction correction) {
-        return version.writer() != context.replica()
-                || HybridClock.millis(version.stamp()) - context.clock().setBackMillis()
-                        > HybridClock.millis(correction.right());
-    }
-
-    /** Returns whether an old version, which a displaced one may have overwritten, ranks above the corrected one. */
-    private boolean isMissed(Entry version, Correction correction) {
-        return version.stamp() > correction.right() && future.seen().includes(version);
-    }
-
     /** Returns the displaced versions of an entry whose stamps are ahead. */
-    List<Entry> ahead(EntryId id, long now) {
+    List<Displaced> ahead(EntryId id, long now) {
         return versions.stream()
-                .map(Displaced::version)
-                .filter(version -> version.id().equals(id) && isAhead(version, now))
+                .filter(each -> each.version.id().equals(id) && isAhead(each.version, now))
                 .toList();
     }
 

@@ -83,28 +83,27 @@ final class FutureStamps {
      * any other process, which most members believe. A member that runs states its facts again.
      */
     boolean yields(Entry known, Entry entry, long now) {
-        if (entry.stamp() == known.stamp()) {
-            return false;
-        }
-        if (!isAhead(known, now)) {
-            // Its stamp may be ahead as well, and would look new once this clock is set back.
+        return mayYield(known, entry, now)
+                && (isAfterSetBack(entry, now)
+                        || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT));
+    }
+
+    private boolean mayYield(Entry known, Entry entry, long now) {
+        return entry.stamp() != known.stamp() && entry.floor() >= known.floor() && canGoNow(known, now);
+    }
+
+    /** Remembers a version that has lost on arrival, if it would look new when it is sent again or this clock is set back. */
+    void onLost(Entry known, Entry entry, long now) {
+        if (entry.stamp() != known.stamp()
+                && (!isAhead(known, now) || (isAlmostAhead(entry, now) && mayYield(known, entry, now)))) {
             seen.note(entry);
         }
-        if (entry.floor() < known.floor() || !canGoNow(known, now)) {
-            return false;
-        }
-        if (isAlmostAhead(entry, now)) {
-            // It would look new when it is sent again.
-            seen.note(entry);
-        }
-        return isAfterSetBack(entry, now)
-                || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT);
     }
 
     /** An old version from a wrong clock has such a stamp too. Earlier releases give no way to tell. */
     private boolean isAfterSetBack(Entry entry, long now) {
         return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()))
-                && (!seen.includes(entry) || hasEarlierRelease(now));
+                && (!(seen.includes(entry) || isAlmostAhead(entry, now)) || hasEarlierRelease(now));
     }
 
     /** Remembers {@code before} if it was replaced by another origin, or by a lesser stamp. */

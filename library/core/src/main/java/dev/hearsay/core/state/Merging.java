@@ -160,6 +160,7 @@ final class Merging {
         }
         boolean lesser = known != null && !order.supersedes(entry, known) && !isInferred(known, entry, now);
         if (known != null && lesser && !future.yields(known, entry, now)) {
+            future.onLost(known, entry, now);
             return order.demotes(entry, known) ? Outcome.DISPUTED : Outcome.KNOWN;
         }
         if (known == null && entry.over() <= horizon) {

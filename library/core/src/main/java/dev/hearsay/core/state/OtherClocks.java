@@ -51,11 +51,8 @@ final class OtherClocks {
 
     private @Nullable Long earlierReleaseAt;
 
-    /** The latest time that most members' clocks have shown, in milliseconds since 1970. */
+    /** The latest time that another member's clock has shown, in milliseconds since 1970. */
     private long reached;
-
-    /** The same by too few clocks for a verdict, which is all that a newcomer has. It is void if the first verdict is "ahead". */
-    private long presumed;
 
     /** The offset that was last reported to the application. */
     private long told;
@@ -86,6 +83,7 @@ final class OtherClocks {
 
     /** Records a member's wall time. */
     void hear(String member, long wallMillis, long now) {
+        onReached(wallMillis);
         if (resumedAt != null && (now - resumedAt) / NANOS_PER_MILLI < BACKLOG_MILLIS) {
             return;
         }
@@ -97,28 +95,16 @@ final class OtherClocks {
         }
         least = Collections.min(shown.values());
         greatest = Collections.max(shown.values());
-        presume(wallMillis);
-        noteReached(now);
     }
 
-    /** Takes one member's wall time for that of most, unless this node has ever heard enough clocks. The reading may be stale. */
-    void presume(long wallMillis) {
-        if (reached == 0) {
-            presumed = Math.max(presumed, wallMillis);
-        }
+    /** Notes that another member's clock has shown that time, however long ago. */
+    void onReached(long wallMillis) {
+        reached = Math.max(reached, wallMillis);
     }
 
-    private void noteReached(long now) {
-        long ahead = ahead(now);
-        if (ahead != 0 || agree(now)) {
-            presumed = reached == 0 && ahead > 0 ? 0 : presumed;
-            reached = Math.max(reached, clock.wallMillis(now) - ahead);
-        }
-    }
-
-    /** Returns the greatest stamp that most members would have accepted at some time, even if their clocks were set back since. */
+    /** Returns the greatest stamp that another member may have accepted, even if its clock was set back since. */
     long accepted() {
-        return HybridClock.at(Math.max(reached, presumed) + skewMillis);
+        return HybridClock.at(reached + skewMillis);
     }
 
     /**
@@ -149,9 +135,6 @@ final class OtherClocks {
     boolean agree(long now) {
         if (tooFew()) {
             return false;
-        }
-        if (allClose(now)) {
-            return true;
         }
         List<Long> all = differences(now);
         return all.get((all.size() - 1) / 2) >= -skewMillis && all.get(all.size() / 2) <= skewMillis;
@@ -190,9 +173,12 @@ final class OtherClocks {
         return all;
     }
 
-    /** Tells the application when this node's clock goes wrong, and when it is right again. */
+    /** Called each interval. Tells the application when this node's clock goes wrong, and when it is right again. */
     void tell(long now, Outbox out) {
-        noteReached(now);
+        if (!shown.isEmpty()) {
+            // Idle members rarely report their clocks.
+            onReached(greatest + now / NANOS_PER_MILLI);
+        }
         long ahead = ahead(now);
         if (Long.signum(ahead) != Long.signum(told) && (ahead != 0 || agree(now))) {
             told = ahead;

@@ -80,7 +80,7 @@ public final class SharedState {
                 new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
         corrections = new Corrections(context, merging.order(), future);
-        displaced = new DisplacedVersions(context, merging.order(), future);
+        displaced = new DisplacedVersions(context, merging.order(), future, past);
         restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
         deferred = new DeferredEntries(context, future, merging.order(), unreplicated, restamping, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
@@ -140,6 +140,9 @@ public final class SharedState {
         deferred.begin(own, now);
         for (Entry entry : entries) {
             past.note(entry);
+            if (!own.contains(entry.writer())) {
+                clocks.onReached(HybridClock.millis(entry.time()));
+            }
             boolean unshared = own.contains(entry.writer()) && entry.time() > inStep;
             Outcome outcome = deferred.waits(entry, unshared, now) ? Outcome.KNOWN : merging.restore(entry, now, out);
             refused += outcome == Outcome.REFUSED ? 1 : 0;
@@ -315,8 +318,8 @@ public final class SharedState {
         put(corrections.forOvertaking(before, entry, now), now, out);
         if (before != null && before.stamp() > entry.stamp()) {
             // The writer of a correction may never have seen these.
-            for (Entry version : displaced.ahead(entry.id(), now)) {
-                put(corrections.forOvertaking(version, entry, new Origins(), now), now, out);
+            for (DisplacedVersions.Displaced each : displaced.ahead(entry.id(), now)) {
+                put(corrections.forOvertaking(each.version(), entry, each.past().origins(), now), now, out);
             }
         }
         spreading.spread(entry, hops, now, out);
@@ -459,7 +462,8 @@ public final class SharedState {
         offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
-            clocks.presume(chunk.settled().wallMillis());
+            // It may be all that a newcomer has heard when its offer is taken.
+            clocks.onReached(chunk.settled().wallMillis());
             exchange.onChunk(stream, chunk, now, out);
             handoff.onReply(stream, chunk, now, out);
         } else if (frame instanceof StateFrame.Cells cells) {

@@ -50,24 +50,17 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            Entry right = entry.stamped(when, error).withFloor(inherited).withFloor(floor(clock, latest, accepted));
+            Entry right = entry.stamped(when, error).withFloor(inherited).withFloor(floor(clock, accepted));
             return new Written(right, known, inherited, first, previous, at, clock.wallMillis(at), past);
         }
 
         /**
-         * Returns the floor of a map write that may have replaced versions which this node never saw, and so cannot correct:
-         * others accepted it, or its predecessor is ahead too.
-         * A write that most members were refusing gets none, as it would beat their later ones.
+         * Returns the floor of a map write that others may have accepted. There it may have replaced versions that this node never saw, and
+         * so cannot correct. A write that most members were refusing gets none, as it would beat their later ones.
          */
-        private long floor(HybridClock clock, long latest, long accepted) {
+        private long floor(HybridClock clock, long accepted) {
             boolean refused = entry.replaced() != Long.MAX_VALUE && at < clock.setBackAt();
-            if (entry.id().kind() != StateKind.MAP || refused) {
-                return 0;
-            }
-            if (entry.stamp() <= accepted) {
-                return entry.stamp();
-            }
-            return after > latest ? after + 1 : 0;
+            return entry.id().kind() == StateKind.MAP && entry.stamp() <= accepted && !refused ? entry.stamp() : 0;
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */

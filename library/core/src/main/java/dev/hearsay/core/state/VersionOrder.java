@@ -65,13 +65,13 @@ final class VersionOrder {
         floorLimit = stamp;
     }
 
-    /** Returns the floor, or else the corrected stamp. A correction of a possible successor lowers the floor too. */
+    /** Returns the floor, or else the corrected stamp. A correction of the version, or of a possible successor, lowers the floor too. */
     private long height(Entry version) {
         long floor = version.floor() > floorLimit ? 0 : version.floor();
         long height = Math.max(floor, rank(version).stamp);
         for (Entry entry : corrections(version)) {
             Correction correction = read(entry);
-            if (floor <= correction.wrong() && version.stamp() < correction.right()) {
+            if (floor <= correction.wrong() && (version.stamp() < correction.right() || correction.covers(version))) {
                 height = Math.min(height, correction.right());
             }
         }

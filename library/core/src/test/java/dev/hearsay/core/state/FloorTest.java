@@ -89,6 +89,17 @@ class FloorTest {
     }
 
     @Test
+    void a_correction_lowers_the_floor_of_a_version_that_it_covers() {
+        Entry restamped = stored.stamped(at(5), 15_000).withFloor(stored.stamp());
+        Entry successor = written(25, 7);
+        Correction correction = new Correction(at(25), at(2), Map.of(3L, at(20), 7L, at(25)));
+        reader.merge(restamped, LATER);
+        reader.merge(Entry.of(correction.id(ID), at(30), 7, 0, Bytes.EMPTY), LATER);
+        assertEquals(Outcome.TAKEN, reader.merge(successor.stamped(at(2), 23_000), LATER));
+        assertEquals(Outcome.KNOWN, reader.merge(restamped, LATER));
+    }
+
+    @Test
     void a_member_of_an_earlier_release_can_overwrite_it_while_clocks_are_below_the_floor() {
         Replica replica = new Replica(99, -MONTH * 1000);
         replica.clocks.hearEarlierRelease(LATER);

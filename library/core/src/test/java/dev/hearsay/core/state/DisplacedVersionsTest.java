@@ -1,0 +1,76 @@
+package dev.hearsay.core.state;
+
+import static dev.hearsay.core.state.Replica.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Counters;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.StreamMessage;
+import dev.hearsay.core.Timer;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A node's write at 600 s loses to one at 601 s, and its clock is set back to 0. A third member has restamped a write of 602 s. */
+class DisplacedVersionsTest {
+    private static final EntryId ID = new EntryId(StateKind.MAP, "config", bytes("mode"), 0);
+    private static final long SECOND_WRITER = 7;
+    private static final long THIRD_WRITER = 9;
+
+    private final Entry second = Entry.of(ID, at(601), SECOND_WRITER, 0, bytes("second"));
+    private final Entry third =
+            Entry.of(ID, at(602), THIRD_WRITER, 0, bytes("third")).stamped(at(2), 600_000);
+    private final SharedState state = new SharedState(AdmissionTest.node(new Counters()), StateConfig.DEFAULTS);
+    private final Queue<StateFrame.Chunk> replies = new ArrayDeque<>();
+    private final Outbox out = new Replica.Ears() {
+        @Override
+        public void reply(long stream, StreamMessage reply) {
+            replies.add((StateFrame.Chunk) ((StreamMessage.StateExchange) reply).frame());
+        }
+
+        @Override
+        public void schedule(long delayNanos, Timer timer) {}
+    };
+
+    @BeforeEach
+    void loseAndSetBack() {
+        state.onClock(Replica.DAY + 600_000, 0);
+        state.write(new Write.MapPut(ID.collection(), ID.key(), bytes("own"), 0), 0, out);
+        assertTrue(confirms(second));
+        state.onClock(Replica.DAY, 0);
+    }
+
+    @Test
+    void an_offer_is_not_confirmed_while_its_entry_is_postponed() {
+        correct(Map.of(SECOND_WRITER, at(601), THIRD_WRITER, at(602)));
+        assertFalse(confirms(third));
+        assertEquals(second, state.entries().get(ID));
+    }
+
+    @Test
+    void nothing_is_postponed_if_the_correction_covers_the_own_write_too() {
+        correct(Map.of(state.replica(), at(600), SECOND_WRITER, at(601), THIRD_WRITER, at(602)));
+        assertTrue(confirms(third));
+        assertEquals(third, state.entries().get(ID));
+    }
+
+    private void correct(Map<Long, Long> origins) {
+        EntryId id = new Correction(at(602), at(2), origins).id(ID);
+        assertTrue(confirms(Entry.of(id, at(3), THIRD_WRITER, 0, Bytes.EMPTY)));
+    }
+
+    private boolean confirms(Entry entry) {
+        state.onRequest(1, new StateFrame.Offer(List.of(entry)), 0, out);
+        return !replies.remove().more();
+    }
+
+    private static long at(long seconds) {
+        return HybridClock.at(Replica.DAY + seconds * 1000);
+    }
+}
