@@ -17,7 +17,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A node's write at 600 s loses to one at 601 s, and its clock is set back to 0. A third member has restamped a write of 602 s. */
+/** A node's write at 600 s loses to one at 601 s, and its clock is set back to 0. A third member has restamped a write of 610 s. */
 class DisplacedVersionsTest {
     private static final EntryId ID = new EntryId(StateKind.MAP, "config", bytes("mode"), 0);
     private static final long SECOND_WRITER = 7;
@@ -25,7 +25,7 @@ class DisplacedVersionsTest {
 
     private final Entry second = Entry.of(ID, at(601), SECOND_WRITER, 0, bytes("second"));
     private final Entry third =
-            Entry.of(ID, at(602), THIRD_WRITER, 0, bytes("third")).stamped(at(2), 600_000);
+            Entry.of(ID, at(610), THIRD_WRITER, 0, bytes("third")).stamped(at(10), 600_000);
     private final SharedState state = new SharedState(AdmissionTest.node(new Counters()), StateConfig.DEFAULTS);
     private final Queue<StateFrame.Chunk> replies = new ArrayDeque<>();
     private final Outbox out = new Replica.Ears() {
@@ -48,21 +48,36 @@ class DisplacedVersionsTest {
 
     @Test
     void an_offer_is_not_confirmed_while_its_entry_is_postponed() {
-        correct(Map.of(SECOND_WRITER, at(601), THIRD_WRITER, at(602)));
+        correct(Map.of(SECOND_WRITER, at(601), THIRD_WRITER, at(610)));
         assertFalse(confirms(third));
         assertEquals(second, state.entries().get(ID));
     }
 
     @Test
     void nothing_is_postponed_if_the_correction_covers_the_own_write_too() {
-        correct(Map.of(state.replica(), at(600), SECOND_WRITER, at(601), THIRD_WRITER, at(602)));
+        correct(Map.of(state.replica(), at(600), SECOND_WRITER, at(601), THIRD_WRITER, at(610)));
         assertTrue(confirms(third));
         assertEquals(third, state.entries().get(ID));
     }
 
+    @Test
+    void what_had_lost_to_a_displaced_version_is_corrected_with_it() {
+        Entry loser = Entry.of(ID, at(602), 3, 0, bytes("loser"));
+        state.onClock(Replica.DAY + 600_000, 0);
+        assertTrue(confirms(Entry.of(ID, at(603), 5, 0, bytes("displaced"))));
+        assertTrue(confirms(loser));
+        assertTrue(confirms(Entry.of(ID, at(604), SECOND_WRITER, 0, bytes("fourth"))));
+        state.onClock(Replica.DAY, 0);
+        correct(Map.of(state.replica(), at(600), SECOND_WRITER, at(604), THIRD_WRITER, at(610)));
+        assertTrue(confirms(third));
+        state.onClock(Replica.DAY + 700_000, 0);
+        assertTrue(confirms(loser));
+        assertEquals(third, state.entries().get(ID));
+    }
+
     private void correct(Map<Long, Long> origins) {
-        EntryId id = new Correction(at(602), at(2), origins).id(ID);
-        assertTrue(confirms(Entry.of(id, at(3), THIRD_WRITER, 0, Bytes.EMPTY)));
+        EntryId id = new Correction(at(610), at(10), origins).id(ID);
+        assertTrue(confirms(Entry.of(id, at(11), THIRD_WRITER, 0, Bytes.EMPTY)));
     }
 
     private boolean confirms(Entry entry) {
