@@ -47,6 +47,32 @@ final class Corrections {
                 : List.of();
     }
 
+    /** As {@link #forOvertaking}, even if {@code before} is corrected already: its restamped version may still arrive, with a floor. */
+    List<Entry> forOverwriting(@Nullable Entry before, Entry entry, long now) {
+        return before != null
+                        && entry.id().kind() == StateKind.MAP
+                        && before.stamp() > Math.max(entry.stamp(), entry.floor())
+                ? correct(before, entry, entry.stamp() - 1, seen, entry.stamp(), now)
+                : forOvertaking(before, entry, now);
+    }
+
+    /**
+     * Returns the correction to add when another member's new write replaces a version that is ahead. Its writer may have joined
+     * too late to name all predecessors.
+     */
+    List<Entry> forMissedOrigins(Entry before, Entry entry, long now) {
+        if (!isData(entry) || !future.isAhead(before, now) || !future.isAfterSetBack(entry, seen, now)) {
+            return List.of();
+        }
+        Origins named = new Origins();
+        order.corrections(entry)
+                .forEach(known -> VersionOrder.read(known).origins().forEach(named::note));
+        return correct(before, entry, entry.stamp() - 1, seen, entry.stamp(), now).stream()
+                .filter(added -> VersionOrder.read(added).origins().entrySet().stream()
+                        .anyMatch(origin -> origin.getValue() > Math.max(named.last(origin.getKey()), entry.stamp())))
+                .toList();
+    }
+
     /** Returns the existing corrections that an own write ends, renews or gives another expiry. */
     List<Entry> forWrite(@Nullable Entry before, Entry entry, long now) {
         if (before == null || !isData(entry)) {

@@ -63,8 +63,9 @@ final class DeferredEntries {
         this.receiver = receiver;
     }
 
-    /** Notes when this process restores its store, and the replica numbers of those before it. */
-    void begin(Set<Long> own, long now) {
+    /** Notes when this process restores its store, the replica numbers of those before it, and when they were last in sync. */
+    void begin(Set<Long> own, long inStep, long now) {
+        accepted = inStep > future.latest(now);
         predecessors.addAll(own);
         since = now;
     }

@@ -4,6 +4,8 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,15 +22,20 @@ final class DisplacedVersions {
      * A version that has lost.
      *
      * @param by the origin of the version that replaced it
+     * @param at when that happened, on the monotonic clock
      * @param past what this node had seen then
      */
-    record Displaced(Entry version, long by, CausalPast.Snapshot past) {}
+    record Displaced(Entry version, long by, long at, CausalPast.Snapshot past) {}
 
     private final StateContext context;
     private final VersionOrder order;
     private final FutureStamps future;
     private final CausalPast past;
     private final Deque<Displaced> versions = new ArrayDeque<>(0);
+
+    /** Hashes of the versions that a new write has overtaken. They never return, however the clock is set. */
+    private final Set<Long> overtaken = new TreeSet<>();
+
     private int bytes;
 
     DisplacedVersions(StateContext context, VersionOrder order, FutureStamps future, CausalPast past) {
@@ -39,15 +46,17 @@ final class DisplacedVersions {
     }
 
     /** Notes that another member's version has replaced {@code before}. */
-    void onTaken(@Nullable Entry before, Entry entry) {
+    void onTaken(@Nullable Entry before, Entry entry, long now) {
         if (before != null
                 && (before.writer() == context.replica() || context.clock().steps() > 1)
                 && StateKind.isData(entry.id().kind())
                 && before.origin() != entry.origin()) {
-            versions.add(new Displaced(before, entry.origin(), past.snapshot()));
+            versions.add(new Displaced(before, entry.origin(), now, past.snapshot()));
             bytes += before.bytes();
             while (bytes > MAX_BYTES) {
-                bytes -= versions.remove().version.bytes();
+                Entry oldest = versions.remove().version;
+                bytes -= oldest.bytes();
+                overtaken.remove(oldest.hash());
             }
         }
     }
@@ -66,26 +75,41 @@ final class DisplacedVersions {
             if (!version.id().equals(known.id()) || !order.supersedes(version, greatest)) {
                 continue;
             }
-            if (!isAhead(version, now) || mayReturn(each, arrived, now)) {
+            boolean ahead = isAhead(version, now);
+            if ((ahead || lostBeforeSetBack(each)) && isOvertaken(each, arrived, now)) {
+                overtaken.add(version.hash());
+            }
+            if (!overtaken.contains(version.hash()) && (!ahead || lostToCorrected(each))) {
                 greatest = version;
-            } else if (version.origin() == context.origin()) {
+            } else if (ahead && version.origin() == context.origin()) {
                 return null;
             }
         }
         return greatest;
     }
 
-    /** A version that is ahead itself returns only if it lost to the corrected origin, and no new write overtakes it. */
-    private boolean mayReturn(Displaced displaced, Entry arrived, long now) {
-        Entry version = displaced.version;
-        return order.corrections(version).stream().map(VersionOrder::read).anyMatch(each -> each.endsWith(displaced.by))
-                && !future.yields(version, arrived, now);
+    /** A version that is ahead itself returns only if it lost to the corrected origin. */
+    private boolean lostToCorrected(Displaced displaced) {
+        return order.corrections(displaced.version).stream()
+                .map(VersionOrder::read)
+                .anyMatch(each -> each.endsWith(displaced.by));
     }
 
-    /** Returns the displaced versions of an entry whose stamps are ahead. */
-    List<Displaced> ahead(EntryId id, long now) {
+    private boolean isOvertaken(Displaced displaced, Entry arrived, long now) {
+        return arrived.floor() >= displaced.version.floor()
+                && future.isAfterSetBack(arrived, displaced.past.origins(), now);
+    }
+
+    private boolean lostBeforeSetBack(Displaced displaced) {
+        return context.clock().setBackMillis() > 0
+                && displaced.at < context.clock().setBackAt();
+    }
+
+    /** Returns the displaced versions of an entry that are ahead or overtaken. */
+    List<Displaced> outdated(EntryId id, long now) {
         return versions.stream()
-                .filter(each -> each.version.id().equals(id) && isAhead(each.version, now))
+                .filter(each -> each.version.id().equals(id)
+                        && (isAhead(each.version, now) || overtaken.contains(each.version.hash())))
                 .toList();
     }
 

@@ -84,7 +84,7 @@ final class FutureStamps {
      */
     boolean yields(Entry known, Entry entry, long now) {
         return mayYield(known, entry, now)
-                && (isAfterSetBack(entry, now)
+                && (isAfterSetBack(entry, seen, now)
                         || (known.writer() != entry.writer() && entry.id().kind() == StateKind.FACT));
     }
 
@@ -100,10 +100,15 @@ final class FutureStamps {
         }
     }
 
-    /** An old version from a wrong clock has such a stamp too. Earlier releases give no way to tell. */
-    private boolean isAfterSetBack(Entry entry, long now) {
+    /**
+     * Returns whether a version was written since this clock was set back. An old one from a wrong clock has such a stamp too,
+     * and earlier releases give no way to tell.
+     *
+     * @param old the versions that are known not to be new
+     */
+    boolean isAfterSetBack(Entry entry, Origins old, long now) {
         return entry.stamp() > HybridClock.at(clock.wallMillis(clock.setBackAt()))
-                && (!(seen.includes(entry) || isAlmostAhead(entry, now)) || hasEarlierRelease(now));
+                && (!(old.includes(entry) || isAlmostAhead(entry, now)) || hasEarlierRelease(now));
     }
 
     /** Remembers {@code before} if it was replaced by another origin, or by a lesser stamp. */

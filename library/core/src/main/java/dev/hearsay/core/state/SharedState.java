@@ -137,7 +137,7 @@ public final class SharedState {
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         int refused = 0;
-        deferred.begin(own, now);
+        deferred.begin(own, inStep, now);
         for (Entry entry : entries) {
             past.note(entry);
             if (!own.contains(entry.writer())) {
@@ -233,7 +233,7 @@ public final class SharedState {
         for (Entry entry : entries) {
             Entry before = table.find(entry.id());
             put(corrections.forWrite(before, entry, now), now, out);
-            put(corrections.forOvertaking(before, entry, now), now, out);
+            put(corrections.forOverwriting(before, entry, now), now, out);
             past.note(entry);
             unreplicated.wrote(before, entry, now, clock);
             merging.put(entry, out);
@@ -306,7 +306,7 @@ public final class SharedState {
 
     private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
         unreplicated.replaced(before);
-        displaced.onTaken(before, entry);
+        displaced.onTaken(before, entry, now);
         if (Correction.isVersionVector(entry)) {
             future.seen().note(entry);
             deferred.onVersionVector(entry);
@@ -317,8 +317,9 @@ public final class SharedState {
         }
         put(corrections.forOvertaking(before, entry, now), now, out);
         if (before != null && before.stamp() > entry.stamp()) {
+            put(corrections.forMissedOrigins(before, entry, now), now, out);
             // The writer of a correction may never have seen these.
-            for (DisplacedVersions.Displaced each : displaced.ahead(entry.id(), now)) {
+            for (DisplacedVersions.Displaced each : displaced.outdated(entry.id(), now)) {
                 put(corrections.forOvertaking(each.version(), entry, each.past().origins(), now), now, out);
             }
         }

@@ -23,6 +23,7 @@ final class UnreplicatedWrites {
      *
      * @param after the stamp of the other writer's version that it replaced; 0 if there was none, or {@link #UNKNOWN}
      * @param inherited the floor that it would have inherited with a lesser stamp
+     * @param trusted the latest stamp that it replaced whose writer is not known to have doubted its clock, or 0
      * @param first the oldest own stamp that it replaced since the wall clock was last set forward; 0 if there was none
      * @param previous the latest own stamp that it replaced; 0 if there was none
      * @param at when it was written, on the monotonic clock; {@link #UNKNOWN} if an earlier process wrote it
@@ -33,6 +34,7 @@ final class UnreplicatedWrites {
             Entry entry,
             long after,
             long inherited,
+            long trusted,
             long first,
             long previous,
             long at,
@@ -50,17 +52,19 @@ final class UnreplicatedWrites {
             for (long earlier : new long[] {replaced, taken, clock.beforeJump()}) {
                 when = earlier <= latest ? Math.max(when, earlier + 1) : when;
             }
-            Entry right = entry.stamped(when, error).withFloor(inherited).withFloor(floor(clock, accepted));
-            return new Written(right, known, inherited, first, previous, at, clock.wallMillis(at), past);
+            Entry right = entry.stamped(when, error).withFloor(inherited).withFloor(floor(clock, latest, accepted));
+            return new Written(right, known, inherited, trusted, first, previous, at, clock.wallMillis(at), past);
         }
 
         /**
          * Returns the floor of a map write that others may have accepted. There it may have replaced versions that this node never saw, and
-         * so cannot correct. A write that most members were refusing gets none, as it would beat their later ones.
+         * so cannot correct. A write that most members were refusing would beat their later ones, so it only takes
+         * the place of its predecessor.
          */
-        private long floor(HybridClock clock, long accepted) {
+        private long floor(HybridClock clock, long latest, long accepted) {
             boolean refused = entry.replaced() != Long.MAX_VALUE && at < clock.setBackAt();
-            return entry.id().kind() == StateKind.MAP && entry.stamp() <= accepted && !refused ? entry.stamp() : 0;
+            long stamp = refused ? trusted : entry.stamp();
+            return entry.id().kind() == StateKind.MAP && stamp > latest && stamp <= accepted ? stamp : 0;
         }
 
         /** See {@link Restamped}. A version that was ahead too may itself have replaced anything. */
@@ -96,14 +100,16 @@ final class UnreplicatedWrites {
         Written known = before == null ? null : entries.remove(before);
         long replaced = before == null ? 0 : before.time();
         long floor = before == null ? 0 : before.floor();
+        long trusted = before != null && before.replaced() == Long.MAX_VALUE ? before.stamp() : 0;
         if (known == null) {
-            add(new Written(entry, replaced, floor, 0, 0, at, clock.wallMillis(at), past.snapshot()));
+            add(new Written(entry, replaced, floor, trusted, 0, 0, at, clock.wallMillis(at), past.snapshot()));
         } else {
             long first = known.first > clock.beforeJump() ? known.first : replaced;
             add(new Written(
                     entry,
                     known.after,
                     Math.max(floor, known.inherited),
+                    Math.max(trusted, known.trusted),
                     first,
                     replaced,
                     at,
@@ -114,7 +120,8 @@ final class UnreplicatedWrites {
 
     /** Adds a write of an earlier process of this node. */
     void left(Entry entry) {
-        add(new Written(entry, UNKNOWN, 0, 0, 0, UNKNOWN, 0, past.snapshot()));
+        long replaced = entry.replaced() == Long.MAX_VALUE ? 0 : entry.replaced();
+        add(new Written(entry, UNKNOWN, 0, replaced, 0, 0, UNKNOWN, 0, past.snapshot()));
     }
 
     private void add(Written written) {

@@ -54,6 +54,14 @@ class DisplacedVersionsTest {
     }
 
     @Test
+    void the_own_write_does_not_return_against_a_new_one_before_the_node_has_heard_other_clocks() {
+        EntryId id = new Correction(at(601), at(5) - 1, Map.of(SECOND_WRITER, at(601))).id(ID);
+        assertTrue(confirms(Entry.of(id, at(5), THIRD_WRITER, 0, Bytes.EMPTY)));
+        assertFalse(confirms(Entry.of(ID, at(5), THIRD_WRITER, 0, bytes("new"))));
+        assertEquals(second, state.entries().get(ID));
+    }
+
+    @Test
     void nothing_is_postponed_if_the_correction_covers_the_own_write_too() {
         correct(Map.of(state.replica(), at(600), SECOND_WRITER, at(601), THIRD_WRITER, at(610)));
         assertTrue(confirms(third));
