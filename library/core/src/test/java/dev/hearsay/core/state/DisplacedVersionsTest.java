@@ -54,11 +54,31 @@ class DisplacedVersionsTest {
     }
 
     @Test
-    void the_own_write_does_not_return_against_a_new_one_before_the_node_has_heard_other_clocks() {
+    void the_own_write_does_not_return_against_a_new_one_although_no_other_clock_is_known() {
         EntryId id = new Correction(at(601), at(5) - 1, Map.of(SECOND_WRITER, at(601))).id(ID);
         assertTrue(confirms(Entry.of(id, at(5), THIRD_WRITER, 0, Bytes.EMPTY)));
-        assertFalse(confirms(Entry.of(ID, at(5), THIRD_WRITER, 0, bytes("new"))));
+        Entry fresh = Entry.of(ID, at(5), THIRD_WRITER, 0, bytes("new"));
+        assertFalse(confirms(fresh));
         assertEquals(second, state.entries().get(ID));
+        state.onClock(Replica.DAY + 700_000, 0);
+        assertTrue(confirms(fresh));
+        assertEquals(fresh, state.entries().get(ID));
+    }
+
+    @Test
+    void a_holder_names_the_origins_that_a_newcomer_has_missed() {
+        Entry loser = Entry.of(ID, at(590), 3, 0, bytes("loser"));
+        Entry fresh = Entry.of(ID, at(5), THIRD_WRITER, 0, bytes("new"));
+        EntryId id =
+                new Correction(at(601), at(5) - 1, Map.of(state.replica(), at(600), SECOND_WRITER, at(601))).id(ID);
+        state.onClock(Replica.DAY + 600_000, 0);
+        assertTrue(confirms(loser));
+        state.onClock(Replica.DAY, 0);
+        assertTrue(confirms(Entry.of(id, at(5), THIRD_WRITER, 0, Bytes.EMPTY)));
+        assertTrue(confirms(fresh));
+        state.onClock(Replica.DAY + 700_000, 0);
+        assertTrue(confirms(loser));
+        assertEquals(fresh, state.entries().get(ID));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A key is written at 10 s and at 20 s. A process whose clock is a month behind then overwrites it. */
@@ -97,6 +98,27 @@ class FloorTest {
         reader.merge(Entry.of(correction.id(ID), at(30), 7, 0, Bytes.EMPTY), LATER);
         assertEquals(Outcome.TAKEN, reader.merge(successor.stamped(at(2), 23_000), LATER));
         assertEquals(Outcome.KNOWN, reader.merge(restamped, LATER));
+    }
+
+    @Test
+    void a_write_between_a_correction_and_its_restamped_version_wins() {
+        Entry next = written(8, 99);
+        Correction correction = new Correction(at(20), at(5), Map.of(3L, at(20)));
+        reader.merge(stored, LATER);
+        reader.merge(Entry.of(correction.id(ID), at(7), 3, 0, Bytes.EMPTY), LATER);
+        reader.corrections.forOverwriting(stored, next, LATER).forEach(each -> reader.merge(each, LATER));
+        reader.merge(next, LATER);
+        assertEquals(Outcome.KNOWN, reader.merge(stored.stamped(at(5), 15_000).withFloor(stored.stamp()), LATER));
+    }
+
+    @Test
+    void a_store_keeps_an_own_waiting_entry_only_if_others_were_in_sync_at_such_a_time() {
+        for (long inSync : new long[] {0, at(15)}) {
+            SharedState state = new SharedState(AdmissionTest.node(reader.counters), StateConfig.DEFAULTS);
+            state.onClock(Replica.DAY - MONTH * 1000, 0);
+            state.restore(List.of(stored), inSync, Set.of(stored.writer()), 0, reader.out);
+            assertEquals(inSync != 0, state.isProvisional(written(30 - MONTH, 5)));
+        }
     }
 
     @Test
