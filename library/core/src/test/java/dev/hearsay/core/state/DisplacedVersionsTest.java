@@ -61,8 +61,8 @@ class DisplacedVersionsTest {
         assertFalse(confirms(fresh));
         assertEquals(second, state.entries().get(ID));
         state.onClock(Replica.DAY + 700_000, 0);
-        assertTrue(confirms(fresh));
-        assertEquals(fresh, state.entries().get(ID));
+        assertFalse(confirms(fresh));
+        assertEquals(second, state.entries().get(ID));
     }
 
     @Test
