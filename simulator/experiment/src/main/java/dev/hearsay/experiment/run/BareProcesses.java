@@ -11,6 +11,7 @@ import dev.hearsay.sim.Simulation;
 import dev.hearsay.sim.SimulationBuilder;
 import dev.hearsay.sim.WireCodec;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 
 /** Processes that are only the protocol's state machine. The scenario does their joins. */
@@ -125,9 +126,22 @@ final class BareProcesses implements Processes, Simulation.Listener {
     private void retry(int member) {
         long since = now();
         at(since + RETRY_NANOS, () -> {
-            if (truth.upSince(member, since) && sim.node(member).members().live() <= 1) {
+            if (!truth.upSince(member, since)) {
+                return;
+            }
+            if (sim.node(member).members().live() <= 1) {
                 join(member);
+            } else {
+                joinUnknown(sim.node(member));
             }
         });
+    }
+
+    /** Others may have joined through a member whose own join has failed. Together they would stay apart from the cluster. */
+    private void joinUnknown(SimNode member) {
+        sim.nodes().stream()
+                .filter(node -> node.isUp() && member.members().find(node.name()) == null)
+                .max(Comparator.comparingInt(node -> node.members().live()))
+                .ifPresent(seed -> sim.join(member.index(), seed.index()));
     }
 }
