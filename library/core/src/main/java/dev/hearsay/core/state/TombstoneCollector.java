@@ -27,10 +27,10 @@ final class TombstoneCollector {
     private static final int LIMIT_DIVISOR = 10;
 
     /** So many entries are buried or dropped at a time, which bounds how long that keeps the node busy. */
-    private static final int BATCH = 256;
+    private static final int BATCH = 128;
 
     /** The pause between batches. It lets them keep up with the fastest writers. */
-    private static final long PAUSE_NANOS = 2_000_000;
+    private static final long PAUSE_NANOS = 1_000_000;
 
     /** The timer for the next batch. The rounds of {@link Spreading} count from 1. */
     private static final Timer.StateRound NEXT_BATCH = new Timer.StateRound(0);
