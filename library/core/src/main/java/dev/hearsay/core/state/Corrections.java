@@ -43,7 +43,7 @@ final class Corrections {
     /** @param past includes the versions that {@code before} may have replaced */
     List<Entry> forOvertaking(@Nullable Entry before, Entry entry, Origins past, long now) {
         return before != null && isData(entry) && before.stamp() > entry.stamp() && !order.supersedes(entry, before)
-                ? correct(before, entry, entry.stamp() - 1, past, entry.stamp(), now)
+                ? entries(below(before, entry, past, now), entry, now)
                 : List.of();
     }
 
@@ -52,7 +52,7 @@ final class Corrections {
         return before != null
                         && entry.id().kind() == StateKind.MAP
                         && before.stamp() > Math.max(entry.stamp(), entry.floor())
-                ? correct(before, entry, entry.stamp() - 1, seen, entry.stamp(), now)
+                ? entries(below(before, entry, seen, now), entry, now)
                 : forOvertaking(before, entry, now);
     }
 
@@ -67,10 +67,11 @@ final class Corrections {
         Origins named = new Origins();
         order.corrections(entry)
                 .forEach(known -> VersionOrder.read(known).origins().forEach(named::note));
-        return correct(before, entry, entry.stamp() - 1, seen, entry.stamp(), now).stream()
-                .filter(added -> VersionOrder.read(added).origins().entrySet().stream()
-                        .anyMatch(origin -> origin.getValue() > Math.max(named.last(origin.getKey()), entry.stamp())))
-                .toList();
+        Correction complete = below(before, entry, seen, now);
+        boolean missed = complete.origins().entrySet().stream()
+                .anyMatch(origin -> Math.min(origin.getValue(), complete.wrong())
+                        > Math.max(named.last(origin.getKey()), entry.stamp()));
+        return missed ? entries(complete, entry, now) : List.of();
     }
 
     /** Returns the existing corrections that an own write ends, renews or gives another expiry. */
@@ -96,7 +97,7 @@ final class Corrections {
      */
     List<Entry> forRestamp(@Nullable Entry wrong, Entry right, Origins past, long since, long now) {
         return wrong != null && isData(right) && wrong.stamp() > right.stamp()
-                ? correct(wrong, right, right.stamp(), past, since, now)
+                ? entries(correct(wrong, right, right.stamp(), past, since, now), right, now)
                 : List.of();
     }
 
@@ -117,8 +118,13 @@ final class Corrections {
         return List.of(write(new Correction(last, last, origins).id(CLOCKS), false, HybridClock.millis(last), now));
     }
 
+    /** Returns the correction that ranks {@code before} and its possible predecessors just below {@code entry}. */
+    private Correction below(Entry before, Entry entry, Origins past, long now) {
+        return correct(before, entry, entry.stamp() - 1, past, entry.stamp(), now);
+    }
+
     /** @param since the origins that have later stamps in {@code past} are named too */
-    private List<Entry> correct(Entry before, Entry entry, long right, Origins past, long since, long now) {
+    private Correction correct(Entry before, Entry entry, long right, Origins past, long since, long now) {
         // Sorted, so that members which correct the same version mostly write the same id.
         Map<Long, Long> origins = new TreeMap<>();
         long wrong = before.issued();
@@ -144,11 +150,14 @@ final class Corrections {
         origins.keySet()
                 .removeIf(origin -> origin == context.origin()
                         || (future.hasEarlierRelease(now) && !Origins.isOf(context.replica(), origin)));
-        if (origins.isEmpty() || isCrowded()) {
-            return List.of();
-        }
-        EntryId id = new Correction(wrong, right, origins).id(entry.id());
-        return List.of(write(id, entry.deleted(), entry.expires(), now));
+        return new Correction(wrong, right, origins);
+    }
+
+    /** Stamps a correction that protects {@code entry}, unless it names no origin or there is no room. */
+    private List<Entry> entries(Correction correction, Entry entry, long now) {
+        return correction.origins().isEmpty() || isCrowded()
+                ? List.of()
+                : List.of(write(correction.id(entry.id()), entry.deleted(), entry.expires(), now));
     }
 
     private static void name(Map<Long, Long> origins, long origin, long last) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A's version. Once A corrects that, B's deletion is the greatest version again, and no table may have it any more.
  */
 final class DisplacedVersions {
-    /** A guess: about a thousand small entries. */
+    /** A guess: about a thousand small entries. Their version vectors take up to 480 bytes each on top. */
     private static final int MAX_BYTES = 256 << 10;
 
     /**
@@ -63,9 +63,10 @@ final class DisplacedVersions {
 
     /**
      * Returns the version to merge when {@code arrived} meets the table's: itself, or a greater one that was displaced. Returns
-     * null while a displaced version can neither return nor be corrected, because its origin has not ended.
+     * null while a displaced version can neither return nor be corrected, because its origin has not ended. Versions that
+     * {@code arrived} overtakes are marked, and never return.
      */
-    @Nullable Entry greatest(Entry arrived, Entry known, long now) {
+    @Nullable Entry resolve(Entry arrived, Entry known, long now) {
         if (versions.isEmpty() || !order.demotes(known, arrived)) {
             return arrived;
         }

@@ -102,6 +102,13 @@ final class OtherClocks {
         reached = Math.max(reached, wallMillis);
     }
 
+    /** Assumes that the known clocks have run on, because idle members rarely report them. */
+    void extrapolate(long now) {
+        if (!shown.isEmpty()) {
+            onReached(greatest + now / NANOS_PER_MILLI);
+        }
+    }
+
     /** Returns the greatest stamp that another member may have accepted, even if its clock was set back since. */
     long accepted() {
         return HybridClock.at(reached + skewMillis);
@@ -175,10 +182,6 @@ final class OtherClocks {
 
     /** Called each interval. Tells the application when this node's clock goes wrong, and when it is right again. */
     void tell(long now, Outbox out) {
-        if (!shown.isEmpty()) {
-            // Idle members rarely report their clocks.
-            onReached(greatest + now / NANOS_PER_MILLI);
-        }
         long ahead = ahead(now);
         if (Long.signum(ahead) != Long.signum(told) && (ahead != 0 || agree(now))) {
             told = ahead;

@@ -48,6 +48,7 @@ final class Restamping {
 
     /** Reports a wrong clock, and restamps if that is due. Called each interval. */
     void onTick(long now, Outbox out) {
+        others.extrapolate(now);
         others.tell(now, out);
         catchUp(now, out);
     }
@@ -61,6 +62,7 @@ final class Restamping {
         if (clock.last() <= latest || !others.agree(now)) {
             return;
         }
+        others.extrapolate(now);
         others.tell(now, out);
         long aheadMillis = HybridClock.millis(clock.last()) - clock.wallMillis(now);
         clock.restart();

@@ -258,7 +258,7 @@ public final class SharedState {
         counters.count(Counter.STATE_COPIES);
         restamping.catchUp(now, out);
         Entry before = table.find(arrived.id());
-        Entry entry = before == null ? arrived : displaced.greatest(arrived.sharingId(before), before, now);
+        Entry entry = before == null ? arrived : displaced.resolve(arrived.sharingId(before), before, now);
         if (entry == null) {
             return merging.postpone();
         }
