@@ -143,7 +143,7 @@ class LargeStateTest {
         sim.runUntil(() -> sim.node(0).core().state().entries().isEmpty(), Duration.ofMillis(100));
         sim.runUntil(() -> sim.node(1).core().state().entries().isEmpty(), Duration.ofSeconds(5));
 
-        assertEquals(List.of(256, 256, 256, 232, 256, 256, 256, 232), batches);
+        assertEquals(List.of(128, 128, 128, 128, 128, 128, 128, 104, 128, 128, 128, 128, 128, 128, 128, 104), batches);
     }
 
     private Simulation pair(IntFunction<Config> configs) {
