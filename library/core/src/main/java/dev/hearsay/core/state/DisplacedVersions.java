@@ -18,14 +18,18 @@ final class DisplacedVersions {
     /** A guess: about a thousand small entries. Their version vectors take up to 480 bytes each on top. */
     private static final int MAX_BYTES = 256 << 10;
 
+    /** A version whose stamp is this close to the wall clock on arrival has just been written. A guess. */
+    private static final long FRESH_MILLIS = 1000;
+
     /**
      * A version that has lost.
      *
      * @param by the origin of the version that replaced it
+     * @param byFresh that version's stamp if it had just been written; otherwise {@link Long#MAX_VALUE}
      * @param at when that happened, on the monotonic clock
      * @param past what this node had seen then
      */
-    record Displaced(Entry version, long by, long at, CausalPast.Snapshot past) {}
+    record Displaced(Entry version, long by, long byFresh, long at, CausalPast.Snapshot past) {}
 
     private final StateContext context;
     private final VersionOrder order;
@@ -51,7 +55,9 @@ final class DisplacedVersions {
                 && (before.writer() == context.replica() || context.clock().steps() > 1)
                 && StateKind.isData(entry.id().kind())
                 && before.origin() != entry.origin()) {
-            versions.add(new Displaced(before, entry.origin(), now, past.snapshot()));
+            long age = context.clock().wallMillis(now) - HybridClock.millis(entry.stamp());
+            long fresh = Math.abs(age) <= FRESH_MILLIS ? entry.stamp() : Long.MAX_VALUE;
+            versions.add(new Displaced(before, entry.origin(), fresh, now, past.snapshot()));
             bytes += before.bytes();
             while (bytes > MAX_BYTES) {
                 Entry oldest = versions.remove().version;
@@ -77,7 +83,8 @@ final class DisplacedVersions {
                 continue;
             }
             boolean ahead = isAhead(version, now);
-            if ((ahead || lostBeforeSetBack(each)) && isOvertaken(each, arrived, now)) {
+            if (((ahead || lostBeforeSetBack(each)) && isOvertaken(each, arrived, now))
+                    || lostToPredecessor(each, arrived)) {
                 overtaken.add(version.hash());
             }
             if (!overtaken.contains(version.hash()) && (!ahead || lostToCorrected(each))) {
@@ -94,6 +101,19 @@ final class DisplacedVersions {
         return order.corrections(displaced.version).stream()
                 .map(VersionOrder::read)
                 .anyMatch(each -> each.endsWith(displaced.by));
+    }
+
+    /**
+     * Returns whether a version lost to a fresh write that a correction dates before {@code arrived}. It is older than both,
+     * although the correction's writer may never have seen it.
+     */
+    private boolean lostToPredecessor(Displaced displaced, Entry arrived) {
+        return arrived.floor() >= displaced.version.floor()
+                && displaced.version.stamp() > arrived.stamp() + HybridClock.at(FRESH_MILLIS)
+                && order.corrections(displaced.version).stream()
+                        .map(VersionOrder::read)
+                        .anyMatch(each -> each.right() <= arrived.stamp()
+                                && displaced.byFresh <= each.origins().getOrDefault(displaced.by, 0L));
     }
 
     private boolean isOvertaken(Displaced displaced, Entry arrived, long now) {

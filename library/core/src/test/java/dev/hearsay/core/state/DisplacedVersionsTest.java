@@ -103,6 +103,33 @@ class DisplacedVersionsTest {
         assertEquals(third, state.entries().get(ID));
     }
 
+    @Test
+    void a_version_that_lost_to_a_fresh_write_is_corrected_with_it() {
+        Entry unseen = Entry.of(ID, at(700), 3, 0, bytes("unseen"));
+        Entry restamped = overwriteAt701AndRestamp(unseen, 701);
+        assertEquals(restamped, state.entries().get(ID));
+        assertTrue(confirms(unseen));
+        assertEquals(restamped, state.entries().get(ID));
+    }
+
+    @Test
+    void a_version_that_lost_to_a_delayed_write_returns() {
+        Entry unseen = Entry.of(ID, at(700), 3, 0, bytes("unseen"));
+        overwriteAt701AndRestamp(unseen, 704);
+        assertEquals(unseen, state.entries().get(ID));
+    }
+
+    private Entry overwriteAt701AndRestamp(Entry unseen, long arrivalSeconds) {
+        state.onClock(Replica.DAY + arrivalSeconds * 1000, 0);
+        assertTrue(confirms(unseen));
+        assertTrue(confirms(Entry.of(ID, at(701), SECOND_WRITER, 0, bytes("next"))));
+        EntryId id = new Correction(at(750), at(660), Map.of(SECOND_WRITER, at(701), THIRD_WRITER, at(750))).id(ID);
+        assertTrue(confirms(Entry.of(id, at(661), THIRD_WRITER, 0, Bytes.EMPTY)));
+        Entry restamped = Entry.of(ID, at(750), THIRD_WRITER, 0, bytes("last")).stamped(at(660), 90_000);
+        assertTrue(confirms(restamped));
+        return restamped;
+    }
+
     private void correct(Map<Long, Long> origins) {
         EntryId id = new Correction(at(610), at(10), origins).id(ID);
         assertTrue(confirms(Entry.of(id, at(11), THIRD_WRITER, 0, Bytes.EMPTY)));
