@@ -119,6 +119,10 @@ final class AgentRun implements AutoCloseable {
         send(request(path).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));
     }
 
+    JsonNode upload(String path, Path file) throws IOException, InterruptedException {
+        return json.readTree(send(request(path).PUT(HttpRequest.BodyPublishers.ofFile(file))));
+    }
+
     /** The figures it sends, line by line, up to the first of that name. */
     List<String> figuresUntil(String name) throws IOException {
         List<String> lines = new ArrayList<>();

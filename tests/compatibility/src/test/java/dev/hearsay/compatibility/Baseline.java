@@ -41,7 +41,7 @@ final class Baseline {
         for (String module : LIBRARIES) {
             Map<String, byte[]> own = new TreeMap<>(signatures);
             own.keySet().retainAll(ClassFiles.in(compiled(checkout, module)).keySet());
-            Files.write(release.resolve(Path.of(module).getFileName() + ".jar"), ClassFiles.pack(own));
+            Files.write(release.resolve(module.replace('/', '-') + ".jar"), ClassFiles.pack(own));
         }
     }
 

@@ -202,6 +202,42 @@ class StoredAgentsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"closed, 127.94.81.1", "killed, 127.94.81.2"})
+    void aDataFolderHasItsServicesAndKeys(String name, String host) throws Exception {
+        String consul = "http://" + host + ":8510/v1/";
+        try (AgentRun agent = start(
+                stored("a9ad00d"),
+                name,
+                host,
+                "-consul-addr=" + host + ":8510",
+                "-data-dir=" + name,
+                "-join-wait=0s")) {
+            Await.until(
+                    "all services are back",
+                    BOUND,
+                    () -> names(agent.json(consul + "agent/services")).equals(Set.of("db", "web-1")));
+            assertHas("{\"Flags\": 42}", agent.await(consul + "kv/config/flagged"));
+        }
+    }
+
+    @Test
+    void anAgentWithConsulsConfigurationImportsABackup() throws Exception {
+        Path files = stored("a9ad00d");
+        String consul = "http://127.94.81.3:8510/v1/";
+        try (AgentRun agent = new AgentRun(build, files, "127.94.81.3", "", List.of("-config-dir=consul.d"))) {
+            assertHas("{\"Datacenter\": \"east\", \"NodeName\": \"from-hcl\"}", agent.await(consul + "agent/self"));
+            Await.until(
+                    "all services are registered",
+                    BOUND,
+                    () -> names(agent.json(consul + "agent/services")).equals(Set.of("db", "rpc", "web-1")));
+            assertHas(
+                    "{\"written\": 161, \"expired\": 1}",
+                    agent.upload("/v1/state/backup", files.resolve("state.backup")));
+            assertHas("{\"Flags\": 42}", agent.await(consul + "kv/config/flagged"));
+        }
+    }
+
     private static Set<String> names(JsonNode object) {
         return object.properties().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
     }

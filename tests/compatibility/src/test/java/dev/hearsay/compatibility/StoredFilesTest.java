@@ -2,16 +2,20 @@ package dev.hearsay.compatibility;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.net.Await;
 import dev.hearsay.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -20,9 +24,13 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What each release has written opens, and all of it is there. The files lie in {@code stored} of a release's baseline, and never change. */
 class StoredFilesTest {
+    private static final String STORE_SUFFIX = "\\.(db|state)$";
+
     private final Build build = Build.underTest();
     private final ObjectMapper json = new ObjectMapper();
 
@@ -46,13 +54,15 @@ class StoredFilesTest {
     List<DynamicTest> sharedState() throws IOException {
         List<DynamicTest> tests = new ArrayList<>();
         for (Path release : releases) {
-            try (Stream<Path> files = Files.list(release)) {
-                files.filter(file -> file.toString().endsWith(".db")).forEach(store -> {
-                    String name = release.getFileName() + " " + store.getFileName();
-                    Path expected = Path.of(store.toString().replace(".db", ".txt"));
-                    tests.add(DynamicTest.dynamicTest(
-                            name, () -> assertEquals(Files.readAllLines(expected), StoredState.read(store), name)));
-                });
+            try (Stream<Path> files = Files.walk(release)) {
+                files.filter(file -> file.toString().matches(".*" + STORE_SUFFIX))
+                        .forEach(store -> {
+                            String name = scratch.relativize(store).toString();
+                            Path expected = Path.of(store.toString().replaceFirst(STORE_SUFFIX, ".txt"));
+                            tests.add(DynamicTest.dynamicTest(
+                                    name,
+                                    () -> assertEquals(Files.readAllLines(expected), StoredState.read(store), name)));
+                        });
             }
         }
         return tests;
@@ -80,6 +90,24 @@ class StoredFilesTest {
                 Files.readAllLines(release.resolve("sweep/results.csv")).stream()
                         .map(row -> String.join(",", List.of(row.split(",", -1)).subList(0, 4)))
                         .collect(Collectors.joining(" ")));
+    }
+
+    /** The earlier copy has greater stamps. A correction or a floor makes the later writes win. */
+    @ParameterizedTest
+    @CsvSource({"corrected, ahead", "floor, before-floor"})
+    void laterWritesBeatAnEarlierCopyOfTheStore(String later, String earlier) throws Exception {
+        Path folder = scratch.resolve("a9ad00d/clocks");
+        List<String> expected = Files.readAllLines(folder.resolve(later + ".txt"));
+        try (Cluster one = StoredState.open(later, folder.resolve(later + ".db"));
+                Cluster other = StoredState.open(earlier, folder.resolve(earlier + ".db"))) {
+            assertNotEquals(expected, StoredState.lines(other.state().snapshot()));
+            other.join("127.0.0.1:" + one.self().address().getPort()).get(1, TimeUnit.MINUTES);
+            Await.until(
+                    "both read the later writes",
+                    () -> Stream.of(one, other)
+                            .allMatch(each ->
+                                    StoredState.lines(each.state().snapshot()).equals(expected)));
+        }
     }
 
     private String succeeds(String saying, String... command) throws ReflectiveOperationException {

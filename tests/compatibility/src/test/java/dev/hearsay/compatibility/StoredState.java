@@ -25,17 +25,21 @@ final class StoredState {
 
     /** Starts a node with the file, alone on a loopback address, and lists what its application finds. */
     static List<String> read(Path store) throws Exception {
-        try (Cluster cluster = Hearsay.builder()
-                .name("reader")
-                .bind("127.0.0.1", 0)
-                .stateStore(store)
-                .start()) {
+        try (Cluster cluster = open("reader", store)) {
             assertEquals("0", cluster.state().stats().get("store_damaged"), "damaged records");
             return lines(cluster.state().snapshot());
         }
     }
 
-    private static List<String> lines(StateView state) {
+    static Cluster open(String name, Path store) throws Exception {
+        return Hearsay.builder()
+                .name(name)
+                .bind("127.0.0.1", 0)
+                .stateStore(store)
+                .start();
+    }
+
+    static List<String> lines(StateView state) {
         List<String> lines = new ArrayList<>();
         for (String name : state.names(StateType.MAP)) {
             state.map(name)
