@@ -43,11 +43,23 @@ class ManualRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"README.md, 650", "CONTRIBUTING.md, 1300", "docs/README.md, 280", "docs/, 45000"})
+    @CsvSource({"README.md, 650", "CONTRIBUTING.md, 1300", "docs/README.md, 280"})
     void documentsStayWithinTheirWordBudget(String path, int budget) {
         long words =
                 under(path).mapToLong(page -> Documents.words(page.content())).sum();
         assertTrue(words > 0 && words <= budget, path + " has " + words + " words; its budget is " + budget);
+    }
+
+    /** Start and guides are read from beginning to end. Reference and internals are looked up, and have no budget. */
+    @Test
+    void startAndGuidesStayWithinTheirWordBudget() {
+        String index = REPOSITORY.read("docs/README.md");
+        String listed = index.substring(0, index.indexOf("## Reference"));
+        long words = under("docs/")
+                .filter(page -> listed.contains("](" + page.name() + ")"))
+                .mapToLong(page -> Documents.words(page.content()))
+                .sum();
+        assertTrue(words > 0 && words <= 15_000, "start and guides have " + words + " words; their budget is 15,000");
     }
 
     @Test
