@@ -46,7 +46,7 @@ class EarlierReleaseTest {
     }
 
     /**
-     * Empty members of b96d25d can refuse old keys if the monotonic clock shows over an hour. On such a machine, run this
+     * Empty members of 0.2 can refuse old keys if the monotonic clock shows over an hour. On such a machine, run this
      * under {@code unshare --time --monotonic=-SECONDS}.
      */
     @Test
