@@ -75,6 +75,14 @@ groups:
           summary: "{{ $labels.instance }} cannot write its state store"
           description: "Its disk is full or broken."
 
+      - alert: HearsayStoreDamaged
+        # Damage is counted before the first scrape, so increase() would miss it.
+        expr: hearsay_state_store_damaged_total > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} started from a damaged state store"
+          description: "Check its disk, and restore a backup if keys are missing. A restart clears this alert."
+
       - alert: HearsayClocksApart
         expr: increase(hearsay_state_clocks_apart_total[10m]) > 0
         labels: {severity: warning}

@@ -15,6 +15,7 @@ tests:
       - {series: 'hearsay_encrypted{job="shop", instance="open"}', values: 1x20 0x20}
       - {series: 'hearsay_state_refused_full_total{job="shop", instance="full"}', values: 0x20 1+1x20}
       - {series: 'hearsay_state_store_failures_total{job="shop", instance="full"}', values: 0x20 1+1x20}
+      - {series: 'hearsay_state_store_damaged_total{job="shop", instance="damaged"}', values: _x21 1x20}
       - {series: 'hearsay_state_clocks_apart_total{job="shop", instance="ahead"}', values: 0x20 1+1x20}
       - {series: 'hearsay_services_down{job="shop", instance="well"}', values: 0x20 1x20}
     promql_expr_test:
@@ -33,5 +34,6 @@ tests:
           - {labels: '{alertname="HearsayNotEncrypted"}', value: 1}
           - {labels: '{alertname="HearsayStateFull"}', value: 1}
           - {labels: '{alertname="HearsayStoreFailing"}', value: 1}
+          - {labels: '{alertname="HearsayStoreDamaged"}', value: 1}
           - {labels: '{alertname="HearsayClocksApart"}', value: 1}
           - {labels: '{alertname="HearsayServiceDown"}', value: 1}
