@@ -5,7 +5,7 @@ import dev.hearsay.gossipsub.node.Reply;
 import dev.hearsay.gossipsub.router.Rpc;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +22,16 @@ final class SendQueue {
     /** What an entry costs beside its content, so that tiny ones are bounded too. */
     private static final int ENTRY_BYTES = 128;
 
+    /** Ids are unique only within a topic: a hash of the payload is the same on all. */
+    private record Key(String topic, MessageId id) {}
+
     private record Entry(
             Rpc.Message message, int bytes, @Nullable Reply<Void> written) {}
 
     private final long maxBytes;
     private final ArrayDeque<Buffer> control = new ArrayDeque<>();
-    private final Map<MessageId, Entry> messages = new LinkedHashMap<>();
+    private final Map<Key, Entry> messages = new LinkedHashMap<>();
+    private final Map<MessageId, List<Key>> keysById = new HashMap<>();
     private long controlBytes;
     private long messageBytes;
 
@@ -53,26 +57,29 @@ final class SendQueue {
 
     /** Returns false if the queue is full. A message that is queued already is not queued again. */
     boolean offer(MessageId id, Rpc.Message message, @Nullable Reply<Void> written) {
-        if (written == null && messages.containsKey(id)) {
+        Key key = new Key(message.topic(), id);
+        if (written == null && messages.containsKey(key)) {
             return true;
         }
         int bytes = RpcCodec.size(message) + ENTRY_BYTES;
         if (messageBytes + bytes > maxBytes) {
             return false;
         }
-        cancel(id);
+        remove(key, sent);
         messageBytes += bytes;
-        messages.put(id, new Entry(message, bytes, written));
+        messages.put(key, new Entry(message, bytes, written));
+        keysById.computeIfAbsent(id, unused -> new ArrayList<>(1)).add(key);
         return true;
     }
 
-    /** Removes a message that has not begun to go out. Returns whether there was one. */
+    /** Removes a message that has not begun to go out, unless several topics have its id. Returns whether it did. */
     boolean cancel(MessageId id) {
-        Entry entry = messages.remove(id);
-        if (entry != null) {
-            leave(entry, sent);
+        List<Key> keys = keysById.get(id);
+        if (keys == null || keys.size() > 1) {
+            return false;
         }
-        return entry != null;
+        remove(keys.get(0), sent);
+        return true;
     }
 
     /** Moves the next RPCs to the stream's empty buffer. */
@@ -82,12 +89,10 @@ final class SendQueue {
             controlBytes -= frame.size() + ENTRY_BYTES;
             frame.moveTo(out, frame.size());
         }
-        Iterator<Entry> oldest = messages.values().iterator();
-        while (out.size() < BATCH_BYTES && oldest.hasNext()) {
-            Entry entry = oldest.next();
-            oldest.remove();
-            RpcCodec.write(entry.message, out);
-            leave(entry, leaving);
+        while (out.size() < BATCH_BYTES && !messages.isEmpty()) {
+            Map.Entry<Key, Entry> oldest = messages.entrySet().iterator().next();
+            RpcCodec.write(oldest.getValue().message, out);
+            remove(oldest.getKey(), leaving);
         }
     }
 
@@ -114,9 +119,21 @@ final class SendQueue {
     void fail(String cause) {
         messages.values().forEach(entry -> leave(entry, leaving));
         messages.clear();
+        keysById.clear();
         control.clear();
         drained();
         takeSent().forEach(reply -> reply.failed(cause));
+    }
+
+    private void remove(Key key, List<Reply<Void>> replies) {
+        Entry entry = messages.remove(key);
+        if (entry != null) {
+            keysById.computeIfPresent(key.id, (id, keys) -> {
+                keys.remove(key);
+                return keys.isEmpty() ? null : keys;
+            });
+            leave(entry, replies);
+        }
     }
 
     private void leave(Entry entry, List<Reply<Void>> replies) {
