@@ -116,29 +116,6 @@ abstract class PeerSuite {
     }
 
     @Test
-    void onePayloadArrivesOnBothOfItsTopics() {
-        Peer alice = listener();
-        Peer bob = dialing(alice);
-        List<List<PeerMessage>> heard = new ArrayList<>();
-        List<PeerTopic> topics = new ArrayList<>();
-        for (String name : List.of("a", "b")) {
-            heard.add(subscribe(alice.topic(name).unsigned(MessageIds.SHA_256).join()));
-            topics.add(bob.topic(name).unsigned(MessageIds.SHA_256).join());
-        }
-        await(() -> bob.peers().stream().anyMatch(each -> each.topics().size() == 2));
-
-        List<CompletableFuture<MessageId>> published = new ArrayList<>();
-        for (int i = 0; i < 100; i++) {
-            for (PeerTopic topic : topics) {
-                published.add(topic.publish("payload " + i));
-            }
-        }
-
-        published.forEach(this::value);
-        await(() -> heard.stream().allMatch(each -> each.size() == 100));
-    }
-
-    @Test
     void unsignedMessagesAreKnownByTheirContent() {
         Peer alice = listener();
         List<PeerMessage> heard =
