@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 /** Real agents with state stores and default settings, and a model of the keys that they have acknowledged. */
@@ -37,7 +37,7 @@ final class StorePool implements AutoCloseable {
     private final Path folder;
     private final String network;
     private final Path faketime = faketime();
-    private final Map<Integer, AgentProcess> running = new TreeMap<>();
+    private final Map<Integer, AgentProcess> running = new ConcurrentSkipListMap<>();
     private final Set<String> keys = new TreeSet<>();
 
     /** Member 1 listens on {@code network + 1}, and so on. */
@@ -150,6 +150,10 @@ final class StorePool implements AutoCloseable {
                 return true;
             });
         }
+    }
+
+    void kill(int member) {
+        running.remove(member).close();
     }
 
     /** Kills all members once their stores have what they have heard. */

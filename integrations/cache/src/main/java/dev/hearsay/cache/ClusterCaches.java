@@ -107,7 +107,6 @@ public final class ClusterCaches implements AutoCloseable {
         publisher.failed(freshness.failed());
         publisher.publish();
         freshness.refreshAll();
-        var unused = group.cluster().state().quarantine().thenAccept(freshness::onQuarantine);
     }
 
     private void onChange(StateChange change) {

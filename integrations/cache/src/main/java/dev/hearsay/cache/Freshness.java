@@ -1,7 +1,6 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.StateType;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -11,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,12 +21,11 @@ final class Freshness {
     private static final Logger LOG = LoggerFactory.getLogger(Freshness.class);
 
     /** What holds until the deadline, if no heartbeat arrives. */
-    private record Verdict(long deadline, boolean bypass, List<String> silent, List<String> ahead) {}
+    private record Verdict(long deadline, boolean bypass, List<String> silent) {}
 
     private final Group group;
     private final LocalCaches caches;
     private final Map<String, Peer> peers = new TreeMap<>();
-    private final ClockWatch clocks;
     private final Newcomers newcomers;
     private long clearedNanos;
     private volatile Verdict verdict;
@@ -36,10 +33,9 @@ final class Freshness {
     Freshness(Group group, LocalCaches caches) {
         this.group = group;
         this.caches = caches;
-        this.clocks = new ClockWatch(group);
         this.newcomers = new Newcomers(group);
         this.clearedNanos = group.ticker().read();
-        this.verdict = new Verdict(clearedNanos, false, List.of(), List.of());
+        this.verdict = new Verdict(clearedNanos, false, List.of());
     }
 
     /** Clears the caches if the bound requires it, and returns whether they may be used. */
@@ -48,16 +44,7 @@ final class Freshness {
     }
 
     List<String> silent() {
-        Verdict known = current();
-        return Stream.concat(known.silent().stream(), known.ahead().stream())
-                .distinct()
-                .sorted()
-                .toList();
-    }
-
-    synchronized void onQuarantine(List<QuarantinedEntry> entries) {
-        clocks.onQuarantine(entries, group.ticker().read());
-        judge();
+        return current().silent();
     }
 
     /** Returns the value for {@link Heartbeat#failed}. */
@@ -120,10 +107,8 @@ final class Freshness {
         }
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
-        if (heartbeat != null
-                && peer.receive(heartbeat, incarnation, status.live(), now, caches)
-                && clocks.forget(member)) {
-            peer.onRefusalsEnded();
+        if (heartbeat != null) {
+            peer.receive(heartbeat, incarnation, status.live(), now, caches);
         }
         boolean restarted = status.live() && fact == null;
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
@@ -149,7 +134,7 @@ final class Freshness {
 
     /**
      * Decides whether the caches may be used, and until when that holds. They are bypassed if this instance is in touch with fewer
-     * than half of the group, or refuses a peer's clock. While a minority is silent, they are cleared once in each staleness bound.
+     * than half of the group. While a minority is silent, they are cleared once in each staleness bound.
      */
     private void judge() {
         long now = group.ticker().read();
@@ -175,10 +160,8 @@ final class Freshness {
                 silent.add(each.getKey());
             }
         }
-        List<String> ahead = clocks.refused(now);
-        boolean bypass = connected < cutOff + silent.size() || !ahead.isEmpty();
-        boolean missing = !silent.isEmpty() || !ahead.isEmpty();
-        if (missing) {
+        boolean bypass = connected < cutOff + silent.size();
+        if (!silent.isEmpty()) {
             if (now - clearedNanos >= group.stalenessNanos() || (bypass && !verdict.bypass())) {
                 caches.clear();
                 clearedNanos = now;
@@ -186,23 +169,16 @@ final class Freshness {
             oldest = Math.max(oldest, now - clearedNanos);
         }
         Verdict previous = verdict;
-        verdict = new Verdict(now - oldest + group.stalenessNanos(), bypass, List.copyOf(silent), ahead);
+        verdict = new Verdict(now - oldest + group.stalenessNanos(), bypass, List.copyOf(silent));
         log(previous, verdict);
     }
 
     private void log(Verdict previous, Verdict next) {
         if (previous.bypass() == next.bypass()
-                && previous.silent().isEmpty() == next.silent().isEmpty()
-                && previous.ahead().isEmpty() == next.ahead().isEmpty()) {
+                && previous.silent().isEmpty() == next.silent().isEmpty()) {
             return;
         }
-        if (!next.ahead().isEmpty()) {
-            LOG.warn(
-                    "Cache group {} is bypassed: this node refuses the heartbeats of {}, whose clocks are too far ahead of its own."
-                            + " Correct the clocks of these machines",
-                    group.name(),
-                    next.ahead());
-        } else if (next.bypass()) {
+        if (next.bypass()) {
             LOG.warn("This instance is cut off from most of cache group {}: caches are bypassed", group.name());
         } else if (next.silent().isEmpty()) {
             LOG.info("Cache group {} caches normally again", group.name());

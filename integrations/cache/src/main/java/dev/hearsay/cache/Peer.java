@@ -82,19 +82,11 @@ final class Peer {
         left = false;
     }
 
-    /** Keeps waiting for a peer that was known by its refused heartbeats, even if it has failed meanwhile. */
-    void onRefusalsEnded() {
-        awaited |= open;
-    }
-
-    /**
-     * Applies what is new in a heartbeat, and returns whether it is new. An old one from a clock that was ahead can return
-     * from a store, and stays while its sender is cut off.
-     */
-    boolean receive(Heartbeat next, long incarnation, boolean live, long now, LocalCaches caches) {
+    /** Applies what is new in a heartbeat. */
+    void receive(Heartbeat next, long incarnation, boolean live, long now, LocalCaches caches) {
         Heartbeat previous = last;
         if (next.equals(previous) || (previous != null && next.precedes(previous))) {
-            return false;
+            return;
         }
         long applied = 0;
         if (previous != null && previous.session() == next.session()) {
@@ -124,7 +116,6 @@ final class Peer {
         left = false;
         knownIncarnation = incarnation;
         last = next;
-        return true;
     }
 
     /** A lasting delay means that the peer's clock has stood still, as in a suspended machine. */

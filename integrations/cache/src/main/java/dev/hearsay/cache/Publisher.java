@@ -1,6 +1,5 @@
 package dev.hearsay.cache;
 
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.ClusterMember;
 import java.io.IOException;
 import java.util.List;
@@ -94,7 +93,7 @@ final class Publisher {
     private void written(@Nullable Throwable failure) {
         Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
         // A write that only the disk has refused still spreads.
-        boolean lost = cause != null && (cause instanceof ClockAhead || !(cause instanceof IOException));
+        boolean lost = cause != null && !(cause instanceof IOException);
         if (lost && active()) {
             LOG.warn(
                     "Cache group {} is bypassed while it cannot write to shared state: {}",

@@ -25,25 +25,25 @@ class PeerTest {
         return new Heartbeat(session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of());
     }
 
-    private boolean receive(Heartbeat heartbeat) {
-        return peer.receive(heartbeat, 1, false, HEARD + SECOND, caches);
+    private void receive(Heartbeat heartbeat) {
+        peer.receive(heartbeat, 1, false, HEARD + SECOND, caches);
     }
 
     @Test
     void an_older_heartbeat_is_ignored() {
-        assertFalse(receive(heartbeat(SESSION, SECOND, false)));
+        receive(heartbeat(SESSION, SECOND, false));
         assertEquals(HEARD, peer.confirmedNanos());
     }
 
     @Test
     void the_end_of_its_session_ends_the_wait() {
-        assertTrue(receive(heartbeat(SESSION, HEARD + 1, true)));
+        receive(heartbeat(SESSION, HEARD + 1, true));
         assertFalse(peer.awaited());
     }
 
     @Test
     void the_end_of_another_session_does_not() {
-        assertTrue(receive(heartbeat(SESSION + 1, SECOND, true)));
+        receive(heartbeat(SESSION + 1, SECOND, true));
         assertTrue(peer.awaited());
     }
 }

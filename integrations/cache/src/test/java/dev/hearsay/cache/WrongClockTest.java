@@ -3,8 +3,8 @@ package dev.hearsay.cache;
 import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.List;
@@ -17,7 +17,7 @@ class WrongClockTest {
 
     @ParameterizedTest(name = "n2 is {0} minutes ahead")
     @ValueSource(ints = {-2, 2})
-    void the_instance_with_the_earlier_clock_bypasses_its_caches_until_the_clocks_agree(int minutes) {
+    void the_instance_with_the_earlier_clock_caches_and_hears_invalidations(int minutes) {
         shiftClock(minutes);
         sim.crash(2).restart(2);
         sim.joinAll(ofMinutes(1));
@@ -32,11 +32,13 @@ class WrongClockTest {
             sim.run(ofSeconds(10));
             for (int seconds = 0; seconds < 300; seconds++) {
                 rows.get(1, key -> "old");
-                assertNull(rows.getIfPresent(1), "after " + seconds + " s");
+                assertEquals("old", rows.getIfPresent(1));
+                caches.get(minutes < 0 ? 0 : 2).cache("rows").invalidate(1);
                 sim.run(ofSeconds(1));
+                assertNull(rows.getIfPresent(1), "after " + seconds + " s");
             }
-            assertEquals(minutes < 0 ? List.of("n0", "n1") : List.of("n2"), behind.silentMembers());
-            assertTrue(log.contains("whose clocks are too far ahead"), log::toString);
+            assertEquals(List.of(), behind.silentMembers());
+            assertFalse(log.contains("bypassed"), log::toString);
 
             shiftClock(-minutes);
             sim.run(ofMinutes(2));

@@ -4,10 +4,11 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * A write has taken place here, but the other members refuse it until this machine's clock is right: it is too far
- * ahead of theirs. They get the write as soon as the clock has been set. Do not repeat it: that changes nothing in a
- * map, and counts twice in a counter.
+ * Up to release 0.3, the failure of a write that other members refused because this machine's clock was ahead.
+ *
+ * @deprecated never thrown: members accept a write whatever their clocks show
  */
+@Deprecated
 public final class ClockAhead extends IOException {
     private static final long serialVersionUID = 1L;
 

@@ -22,9 +22,7 @@ import java.util.concurrent.CompletableFuture;
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if this member writes faster than it may send: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
- *   <li>{@link ClockAhead} if this machine's clock is wrong: the write has taken place, but the others accept it only
- *       when the clock is right
- *   <li>another {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
+ *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
  */
 public interface State {

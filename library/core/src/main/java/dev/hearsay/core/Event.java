@@ -138,8 +138,8 @@ public sealed interface Event {
     record StateSynced(long stamp) implements Event {}
 
     /**
-     * This node's clock differs from most members' by more than the allowed skew, or agrees with them again. If it is
-     * ahead, they refuse its writes. If it is behind, it refuses theirs.
+     * This machine's clock differs by more than the allowed skew from those of at least half of the members, or no
+     * longer does.
      *
      * @param aheadMillis how far it is ahead; negative if it is behind, 0 if it is right again
      */
@@ -151,7 +151,9 @@ public sealed interface Event {
      *
      * @param entries how many
      * @param aheadMillis by how many milliseconds the last stamp was ahead
+     * @deprecated never occurs: a write keeps its stamp
      */
+    @Deprecated
     record StateStampsSet(int entries, long aheadMillis) implements Event {}
 
     /** An entry has failed a check, on arrival or because it was damaged here. */

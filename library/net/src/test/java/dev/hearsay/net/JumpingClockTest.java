@@ -1,10 +1,8 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedMap;
@@ -18,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -36,8 +33,8 @@ class JumpingClockTest {
             Nodes.FAST.toBuilder().suspicionMult(100).build();
 
     @Test
-    void who_writes_by_a_clock_that_is_ahead_is_told_and_the_others_get_it_when_that_is_set_right(
-            @TempDir Path directory) throws Exception {
+    void a_member_whose_clock_jumps_reports_the_offset_and_its_writes_still_arrive(@TempDir Path directory)
+            throws Exception {
         Path offset = Files.writeString(directory.resolve("offset"), "+0");
         try (Nodes nodes = new Nodes()) {
             Cluster right = nodes.start(Nodes.builder("right").config(PATIENT));
@@ -47,13 +44,11 @@ class JumpingClockTest {
                 Await.until("it has come", () -> seen.get("before") != null);
 
                 set(offset, "+600");
-                // Until the clock has jumped, its writes come as ever.
-                Await.until("the writer is told", () -> writer.put("between").contains(" s ahead of those of most"));
-                assertTrue(writer.put("ahead").contains(" s ahead of those of most"));
-                assertNull(seen.get("ahead"));
+                Await.until("the writer notices", () -> writer.put("between").equals("written 10 min ahead"));
+                assertEquals("written 10 min ahead", writer.put("ahead"));
+                Await.until("it has come", () -> seen.get("ahead") != null);
 
                 set(offset, "+0");
-                Await.until("it comes with the right clock", () -> seen.get("ahead") != null);
                 Await.until("all is well", () -> writer.put("after").equals("written"));
                 Await.until("it has come", () -> seen.get("after") != null);
             }
@@ -151,13 +146,10 @@ class JumpingClockTest {
             }
         }
 
-        private static String put(Cluster node, String key) throws InterruptedException {
-            try {
-                node.state().map("m", Codec.TEXT).put(key, "value").get();
-                return "written";
-            } catch (ExecutionException e) {
-                return e.getCause() instanceof ClockAhead ahead ? ahead.getMessage() : "failed: " + e.getCause();
-            }
+        private static String put(Cluster node, String key) {
+            node.state().map("m", Codec.TEXT).put(key, "value").join();
+            long offset = Long.parseLong(node.state().stats().get("clock_offset_ms"));
+            return offset == 0 ? "written" : "written " + Math.round(offset / 60_000.0) + " min ahead";
         }
     }
 }

@@ -600,6 +600,11 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         }
 
         @Override
+        public long poolMillis() {
+            return state.poolMillis();
+        }
+
+        @Override
         public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
             return NodeCluster.this.request(member, type, payload);
         }
@@ -650,6 +655,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
         @Override
         public void onTurnEnd() {
+            state.publishTime(features::onFact);
             features.onTurnEnd();
         }
 

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 final class Disk {
     private final TreeMap<EntryId, Entry> entries = new TreeMap<>();
     private long inStep;
+    private long mark = 1;
     private final Set<Long> replicas = new HashSet<>();
 
     /** Stores what an event says about shared state. */
@@ -24,6 +25,7 @@ final class Disk {
                 entries.put(after.id(), after);
             } else if (before != null) {
                 entries.remove(before.id());
+                mark = before.intact() ? Math.max(mark, before.height()) : mark;
             }
         } else if (event instanceof Event.StateSynced synced) {
             inStep = synced.stamp();
@@ -33,6 +35,7 @@ final class Disk {
     /** Loads the stored state into a new process. */
     void restore(Node core, long now, Outbox out) {
         core.state().restore(new TreeMap<>(entries).values(), inStep, replicas, now, out);
+        core.state().restoreMark(mark, inStep);
         replicas.add(core.state().replica());
     }
 }

@@ -1,7 +1,6 @@
 package dev.hearsay.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
@@ -38,7 +37,7 @@ class ClockJumpTest {
     /** Somebody sets the clock of that machine forward, or back. */
     private static void set(Simulation sim, int node, Duration by) {
         sim.command(node, "clock " + by, (core, now, out) -> {
-            core.state().onClock(core.state().wallMillis(now) + by.toMillis(), now);
+            core.state().onClock(core.state().machineMillis(now) + by.toMillis(), now);
         });
     }
 
@@ -70,8 +69,7 @@ class ClockJumpTest {
         sim.listen(new Simulation.Listener() {
             @Override
             public void onEvent(SimNode node, Event event) {
-                if (node.index() == 0
-                        && (event instanceof Event.StateClockApart || event instanceof Event.StateStampsSet)) {
+                if (node.index() == 0 && event instanceof Event.StateClockApart) {
                     events.add(event);
                 }
             }
@@ -131,11 +129,11 @@ class ClockJumpTest {
             put(sim, 0, "next", "right");
             sim.run(Duration.ofMillis(500));
             everywhere(sim, "next", "right");
-            assertEquals(3, events.size(), events::toString);
+            sim.run(SOON);
+            assertEquals(2, events.size(), events::toString);
             Event.StateClockApart apart = (Event.StateClockApart) events.get(0);
             assertTrue(Math.abs(apart.aheadMillis() - JUMP.toMillis()) < 40_000, apart::toString);
             assertEquals(new Event.StateClockApart(0), events.get(1));
-            assertTrue(((Event.StateStampsSet) events.get(2)).entries() >= 9, events::toString);
         });
     }
 
@@ -226,7 +224,7 @@ class ClockJumpTest {
 
     /** A machine without a battery: its clock is set after the process has begun. */
     @Test
-    void what_a_process_has_left_comes_in_when_the_clock_is_set_right_and_what_was_written_since_stands() {
+    void a_process_whose_clock_is_behind_reads_and_overwrites_its_store() {
         Seeds.each(SEEDS, seed -> {
             long[] behind = new long[1];
             Simulation sim = cluster(1, seed)
@@ -242,21 +240,19 @@ class ClockJumpTest {
             sim.crash(0);
             behind[0] = JUMP.toMillis();
             sim.restart(0);
-            assertNull(get(sim.node(0), "a"));
+            everywhere(sim, "a", "first");
             put(sim, 0, "b", "second");
             sim.run(Duration.ofSeconds(5));
-            assertEquals(3, sim.node(0).core().state().waiting().size());
             set(sim, 0, JUMP);
             sim.run(Duration.ofSeconds(2));
             everywhere(sim, "a", "first");
             everywhere(sim, "b", "second");
             everywhere(sim, "gone", null);
-            assertEquals(List.of(), sim.node(0).core().state().waiting());
         });
     }
 
     @Test
-    void what_a_process_wrote_whose_clock_was_ahead_comes_in_after_a_restart_as_soon_as_the_clock_gets_there() {
+    void writes_by_a_clock_that_was_ahead_survive_a_restart_and_can_be_overwritten() {
         Seeds.each(SEEDS, seed -> {
             long[] ahead = {JUMP.toMillis()};
             Simulation sim = cluster(3, seed)

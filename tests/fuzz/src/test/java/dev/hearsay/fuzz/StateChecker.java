@@ -79,11 +79,8 @@ final class StateChecker {
         List<Quarantine.Quarantined> kept = state.quarantine().kept();
         require(kept.size() <= Quarantine.KEPT, "in quarantine: ", kept.size());
         for (Quarantine.Quarantined each : kept) {
-            // What is only ahead of the clocks may come again later, and is then right.
             require(
-                    each.reason() == Quarantine.Reason.AHEAD
-                            || !each.entry()
-                                    .equals(state.entries().get(each.entry().id())),
+                    !each.entry().equals(state.entries().get(each.entry().id())),
                     "in quarantine and in the table: ",
                     each);
         }

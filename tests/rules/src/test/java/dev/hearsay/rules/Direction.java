@@ -50,6 +50,9 @@ final class Direction {
     static final List<String> COMPONENTS =
             List.of("membership", "dissemination", "coordinate", "detector", "event", "query", "state", "sync");
 
+    /** The packages of shared state, each allowed to use those before it. */
+    private static final List<String> STATE_PARTS = List.of("table", "merge", "spread", "time", "exchange");
+
     static final String CORE = "dev.hearsay.core";
 
     private static final String FACADE = CORE + ".Node";
@@ -139,7 +142,8 @@ final class Direction {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 JavaClass target = dependency.getTargetClass().getBaseComponentType();
                 String to = component(target.getPackageName());
-                boolean upward = COMPONENTS.indexOf(to) > COMPONENTS.indexOf(from);
+                boolean upward = COMPONENTS.indexOf(to) > COMPONENTS.indexOf(from)
+                        || (statePart(type) >= 0 && statePart(target) > statePart(type));
                 boolean facade = target.getName().equals(FACADE);
                 if ((upward || facade) && seen.add(type.getName() + target.getName())) {
                     problems.add(type.getName() + " uses " + target.getName()
@@ -193,6 +197,10 @@ final class Direction {
             }
         }
         return false;
+    }
+
+    private static int statePart(JavaClass type) {
+        return STATE_PARTS.indexOf(type.getPackageName().replace(CORE + ".state.", ""));
     }
 
     /** The class that has the name of the file. */

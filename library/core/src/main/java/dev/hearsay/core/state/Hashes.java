@@ -15,7 +15,7 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
     private long[] hashes;
     private int size;
 
-    Hashes() {
+    public Hashes() {
         hashes = NONE;
     }
 
@@ -35,7 +35,7 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
         return copy;
     }
 
-    void append(long hash) {
+    public void append(long hash) {
         if (size == hashes.length) {
             hashes = Arrays.copyOf(hashes, Math.max(FIRST_ROOM, 2 * size));
         }
@@ -43,17 +43,17 @@ public final class Hashes extends AbstractList<Long> implements RandomAccess {
     }
 
     /** Empties the list and keeps its capacity. */
-    void reset() {
+    public void reset() {
         size = 0;
     }
 
     /** Returns a copy of a range. */
-    Hashes slice(int from, int to) {
+    public Hashes slice(int from, int to) {
         return new Hashes(Arrays.copyOfRange(hashes, from, Math.min(to, size)));
     }
 
     /** Drops the hashes that fail the test. */
-    void retain(LongPredicate test) {
+    public void retain(LongPredicate test) {
         int kept = 0;
         for (int i = 0; i < size; i++) {
             if (test.test(hashes[i])) {

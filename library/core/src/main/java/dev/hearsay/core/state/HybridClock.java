@@ -1,30 +1,33 @@
 package dev.hearsay.core.state;
 
 /**
- * A hybrid logical clock (Kulkarni et al. 2014). It stays close to the wall clock, but is later than every stamp that
- * it has seen. A write therefore gets a greater stamp than all writes that its writer knew of, however wrong the clocks
- * are.
+ * A hybrid logical clock (Kulkarni et al. 2014) over the pool's time. It is later than every stamp that it has seen
+ * within the allowed skew. It ignores stamps beyond that, and falls when the time is set back, so a wrong stamp does
+ * not spread to other keys. A write whose stamp is too low gets a {@linkplain Entry#floor floor}.
  *
  * <p>A stamp has 64 bits: milliseconds since 1970 in the upper 48, a counter in the lower 16. A counter that overflows
  * carries into the milliseconds.
  */
 public final class HybridClock {
-    /** Bits of the counter. */
-    static final int COUNTER_BITS = 16;
-
+    private static final int COUNTER_BITS = 16;
     /** The last millisecond since 1970 that a stamp can hold. */
-    static final long MAX_MILLIS = Long.MAX_VALUE >>> COUNTER_BITS;
+    public static final long MAX_MILLIS = Long.MAX_VALUE >>> COUNTER_BITS;
 
-    /** The wall clock counts as set when it moves against the monotonic clock by more than this. */
-    private static final long STEP_NANOS = 1_000_000_000;
-
-    private long wallOffsetNanos;
+    private final long skewMillis;
+    private WallTime wall = new WallTime(0, 0);
+    private long leadMillis;
     private long last;
-    private long setBackAt;
-    private long setBackNanos;
-    private long beforeJump;
     private int steps;
-    private int restarts;
+
+    /** Creates a clock that allows the default skew. */
+    public HybridClock() {
+        this(StateConfig.DEFAULTS.skewNanos());
+    }
+
+    /** Creates a clock whose stamps may run ahead of the wall time by {@code skewNanos}. */
+    public HybridClock(long skewNanos) {
+        this.skewMillis = Math.max(WallTime.STEP_MILLIS, skewNanos / 1_000_000);
+    }
 
     /** Returns the first stamp of a millisecond since 1970. */
     public static long at(long wallMillis) {
@@ -36,77 +39,64 @@ public final class HybridClock {
         return stamp >>> COUNTER_BITS;
     }
 
-    /** Takes the driver's reading of the wall clock, from which the wall time is counted until the next reading. */
+    /** Sets the wall time, which the monotonic clock advances until the next call. */
     public void set(long wallMillis, long now) {
-        long offset = wallMillis * 1_000_000 - now;
-        if (offset < wallOffsetNanos - STEP_NANOS) {
-            setBackAt = now;
-            setBackNanos = wallOffsetNanos - offset;
-            steps++;
-        } else if (offset > wallOffsetNanos + STEP_NANOS) {
-            beforeJump = last;
-            steps++;
-        }
-        wallOffsetNanos = offset;
+        steps += Math.abs(wallMillis - wall.at(now)) > WallTime.STEP_MILLIS ? 1 : 0;
+        wall = new WallTime(wallMillis, now);
+    }
+
+    /** Sets by how many milliseconds the true time may be later than the wall time. */
+    public void setLead(long millis) {
+        leadMillis = millis;
     }
 
     /**
-     * Returns how often the wall clock has jumped. The first reading counts, and so does a suspended machine, whose
+     * Returns how often the wall time has jumped. The first reading counts, and so does a suspended machine, whose
      * monotonic clock stands still.
      */
-    int steps() {
+    public int steps() {
         return steps;
     }
 
-    /** Returns when the wall clock was last set back, on the monotonic clock; 0 if never. */
-    long setBackAt() {
-        return setBackAt;
+    /** Returns by how much two clocks may differ and still agree. */
+    public long skewMillis() {
+        return skewMillis;
     }
 
-    /** Returns by how much the wall clock was last set back. */
-    long setBackMillis() {
-        return setBackNanos / 1_000_000;
+    /** Returns the wall time as it was last set. */
+    public WallTime wall() {
+        return wall;
     }
 
-    /** Returns the latest stamp issued or seen before the wall clock was last set forward. */
-    long beforeJump() {
-        return beforeJump;
-    }
-
-    /** Forgets all stamps, because some were ahead of the true time. */
-    void restart() {
-        last = 0;
-        restarts++;
-    }
-
-    /** Returns how often the clock was {@linkplain #restart restarted}. */
-    int restarts() {
-        return restarts;
-    }
-
-    /** Returns the latest stamp issued or seen. */
-    long last() {
-        return last;
-    }
-
-    /** Returns this machine's wall time, in milliseconds since 1970. */
+    /** Returns the wall time, in milliseconds since 1970. */
     public long wallMillis(long now) {
-        return (wallOffsetNanos + now) / 1_000_000;
+        return wall.at(now);
     }
 
-    /** Issues a stamp that is later than all that this clock has issued or seen. */
+    /** Returns the latest time that may be the true one. It dates what must not end early: facts and tombstones. */
+    public long latestMillis(long now) {
+        return wallMillis(now) + leadMillis;
+    }
+
+    /** Issues a stamp that is later than all that this clock has issued or seen within the skew. */
     public long next(long now) {
-        last = Math.max(last + 1, at(wallMillis(now)));
+        last = Math.max(isAhead(last, now) ? 1 : last + 1, at(wallMillis(now)));
         return last;
     }
 
-    /** Advances the clock to at least that stamp. */
-    public void witness(long stamp) {
-        last = Math.max(last, stamp);
+    /** Advances the clock to at least that stamp, unless it is ahead by more than the skew. */
+    public void witness(long stamp, long now) {
+        if (!isAhead(stamp, now) && (stamp > last || isAhead(last, now))) {
+            last = stamp;
+        }
     }
 
-    /** Returns the latest stamp issued or seen, or the wall time if that is later. */
+    /** Returns the latest stamp issued or seen within the skew, or the wall time if that is later. */
     public long time(long now) {
-        return Math.max(last, at(wallMillis(now)));
+        return Math.max(isAhead(last, now) ? 0 : last, at(wallMillis(now)));
+    }
+
+    private boolean isAhead(long stamp, long now) {
+        return millis(stamp) - wallMillis(now) > skewMillis;
     }
 }

@@ -8,13 +8,13 @@ import dev.hearsay.core.Bytes;
  * @param added the sum of all increments
  * @param taken the sum of all decrements
  */
-record PnCount(long added, long taken) {
-    static final int BYTES = 2 * Long.BYTES;
+public record PnCount(long added, long taken) {
+    public static final int BYTES = 2 * Long.BYTES;
 
     private static final PnCount NOTHING = new PnCount(0, 0);
 
     /** Decodes a value. One of the wrong length counts as zero. */
-    static PnCount of(Bytes value) {
+    public static PnCount of(Bytes value) {
         return value.length() == BYTES ? new PnCount(read(value, 0), read(value, Long.BYTES)) : NOTHING;
     }
 
@@ -22,11 +22,11 @@ record PnCount(long added, long taken) {
         return added - taken;
     }
 
-    PnCount plus(long amount) {
+    public PnCount plus(long amount) {
         return amount >= 0 ? new PnCount(added + amount, taken) : new PnCount(added, taken - amount);
     }
 
-    Bytes bytes() {
+    public Bytes bytes() {
         byte[] bytes = new byte[BYTES];
         for (int i = 0; i < Long.BYTES; i++) {
             int shift = (Long.BYTES - 1 - i) * Byte.SIZE;

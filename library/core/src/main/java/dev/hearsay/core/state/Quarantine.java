@@ -16,7 +16,12 @@ public final class Quarantine {
     public enum Reason {
         /** Its hash does not match its content: it was damaged in transit or in a member's memory. */
         CORRUPT("does not fit its checksum"),
-        /** Its stamp is ahead by more than the allowed skew. */
+        /**
+         * Its stamp is ahead by more than the allowed skew.
+         *
+         * @deprecated never occurs: no entry is refused for its time
+         */
+        @Deprecated
         AHEAD("is stamped too far ahead"),
         /** It breaks a rule of its kind. */
         INVALID("breaks a rule of its kind");
@@ -40,7 +45,7 @@ public final class Quarantine {
 
     Quarantine() {}
 
-    Quarantined add(Entry entry, Reason reason) {
+    public Quarantined add(Entry entry, Reason reason) {
         if (kept.size() == KEPT) {
             kept.removeFirst();
         }

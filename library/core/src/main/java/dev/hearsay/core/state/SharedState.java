@@ -10,11 +10,26 @@ import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
-import dev.hearsay.core.state.Merging.Outcome;
-import java.util.ArrayList;
+import dev.hearsay.core.state.exchange.Exchange;
+import dev.hearsay.core.state.exchange.ExchangeContext;
+import dev.hearsay.core.state.exchange.Handoff;
+import dev.hearsay.core.state.exchange.Offers;
+import dev.hearsay.core.state.exchange.Responder;
+import dev.hearsay.core.state.merge.DeltaMutator;
+import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.Merging.Outcome;
+import dev.hearsay.core.state.merge.OwnFacts;
+import dev.hearsay.core.state.merge.StateContext;
+import dev.hearsay.core.state.merge.UnreplicatedWrites;
+import dev.hearsay.core.state.spread.Partners;
+import dev.hearsay.core.state.spread.RequestedEntries;
+import dev.hearsay.core.state.spread.Sending;
+import dev.hearsay.core.state.spread.Spreading;
+import dev.hearsay.core.state.table.StateTable;
+import dev.hearsay.core.state.time.PoolTime;
+import dev.hearsay.core.state.time.TombstoneCollector;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -25,8 +40,8 @@ public final class SharedState {
     private final String self;
     private final StateConfig config;
     private final long replica;
-    private final HybridClock clock = new HybridClock();
-    private final OtherClocks clocks;
+    private final HybridClock clock;
+    private final PoolTime time;
     private final StateTable table;
     private final StateContext context;
     private final Quarantine quarantine = new Quarantine();
@@ -36,16 +51,10 @@ public final class SharedState {
     private final Sending sending;
     private final RequestedEntries requested;
     private final Spreading spreading;
-    private final CausalPast past = new CausalPast();
-    private final UnreplicatedWrites unreplicated = new UnreplicatedWrites(past);
+    private final UnreplicatedWrites unreplicated = new UnreplicatedWrites();
     private final TombstoneCollector tombstones;
-    private final Corrections corrections;
-    private final DisplacedVersions displaced;
-    private final Restamping restamping;
-    private final DeferredEntries deferred;
-    private final FutureStamps future;
     private final Offers offers;
-    private final SyncPoints syncPoints;
+    private final Responder responder;
     private final Exchange exchange;
     private final Handoff handoff;
     private final OwnFacts ownFacts;
@@ -67,44 +76,39 @@ public final class SharedState {
         this.self = node.name();
         this.config = config;
         this.counters = node.counters();
+        clock = new HybridClock(config.skewNanos());
         context = new StateContext(config, replica, table, clock, counters);
         partners = new Partners(node, membership, config.peerBytesPerSecond());
-        clocks = new OtherClocks(context, partners::count);
-        future = new FutureStamps(context, clocks);
-        merging = new Merging(context, quarantine, future);
+        time = new PoolTime(self, context, partners);
+        merging = new Merging(context, quarantine);
         sending = new Sending(node, config.bytesPerSecond());
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
         tombstones =
-                new TombstoneCollector(context, merging, clocks, node.config().reapFailedAfterNanos());
+                new TombstoneCollector(context, merging, time, node.config().reapFailedAfterNanos());
         ownFacts = new OwnFacts(self, context);
-        corrections = new Corrections(context, merging.order(), future);
-        displaced = new DisplacedVersions(context, merging.order(), future, past);
-        restamping = new Restamping(context, clocks, future, merging, unreplicated, spreading, ownFacts, corrections);
-        deferred = new DeferredEntries(context, future, merging.order(), unreplicated, restamping, this::receive);
         offers = new Offers(sending, merging, partners, unreplicated);
-        syncPoints = new SyncPoints(context, unreplicated, clocks, tombstones);
-        ExchangePace pace =
-                new ExchangePace(context, unreplicated, clocks, node.config().protocolPeriodNanos());
-        exchange = new Exchange(
+        ExchangeContext parts = new ExchangeContext(
                 context,
                 merging,
+                unreplicated,
                 this::receive,
-                spreading,
                 partners,
                 sending,
                 requested,
-                offers,
-                syncPoints,
-                pace,
-                node.random());
-        handoff = new Handoff(table, merging, unreplicated, partners, sending, exchange);
+                spreading,
+                time,
+                tombstones,
+                offers);
+        exchange = new Exchange(parts, node.config().protocolPeriodNanos(), node.random());
+        handoff = new Handoff(parts, exchange);
+        responder = new Responder(parts, exchange, handoff);
     }
 
     /** Notes that the process has just stood still for so long. */
     public void onPause(long nanos, long now) {
-        clocks.onPause(nanos, now);
+        time.onPause(nanos, now);
     }
 
     /** Starts the exchanges, and overrides any restored facts of this member's earlier processes. */
@@ -114,7 +118,7 @@ public final class SharedState {
         }
         exchange.start(now, out);
         for (Entry fact : List.copyOf(Views.collection(table.entries(), StateKind.FACT, self))) {
-            put(ownFacts.answer(fact, new DeltaMutator(context, now)), now, out);
+            put(ownFacts.answer(fact, mutator(now)), now, out);
         }
     }
 
@@ -122,7 +126,7 @@ public final class SharedState {
      * Takes the driver's reading of the wall clock. Called at the start and then periodically, as the clock may be set.
      */
     public void onClock(long wallMillis, long now) {
-        clock.set(wallMillis, now);
+        time.onClock(wallMillis, now);
         tombstones.onClock(now);
     }
 
@@ -133,51 +137,34 @@ public final class SharedState {
      * @param entries the stored entries
      * @param inStep the stamp up to which others had them as well ({@link Event.StateSynced}); 0 if that is unknown
      * @param own the replica numbers of the earlier processes, to recognize their unreplicated writes
-     * @return how many entries failed a check. Those in {@link #waiting} do not count, and are merged later
+     * @return how many entries failed a check
      */
     public int restore(Collection<Entry> entries, long inStep, Set<Long> own, long now, Outbox out) {
         int refused = 0;
-        deferred.begin(own, inStep, now);
         for (Entry entry : entries) {
-            past.note(entry);
-            if (!own.contains(entry.writer())) {
-                clocks.onReached(HybridClock.millis(entry.time()));
-            }
-            boolean unshared = own.contains(entry.writer()) && entry.time() > inStep;
-            Outcome outcome = deferred.waits(entry, unshared, now) ? Outcome.KNOWN : merging.restore(entry, now, out);
+            Outcome outcome = merging.restore(entry, now, out);
             refused += outcome == Outcome.REFUSED ? 1 : 0;
-            if (outcome == Outcome.TAKEN && unshared) {
-                unreplicated.left(entry);
+            if (outcome == Outcome.TAKEN && own.contains(entry.writer()) && entry.time() > inStep) {
+                unreplicated.add(entry);
             }
         }
-        syncPoints.restore(inStep);
+        time.onSynced(HybridClock.millis(inStep), now);
         merging.restoreHorizon(tombstones.horizonAt(inStep));
         return refused;
     }
 
     /**
-     * Loads the last stamp of each origin among the versions that were {@linkplain Origins#isErased erased} from the store. After
-     * clocks were set back, those would look new. Call it with {@link #restore}.
+     * Loads the {@link #mark} of an earlier process. Call it with {@link #restore}.
+     *
+     * @param stored 0 if the store has none. The mark is then the horizon that {@code inStep} implies
      */
-    public void restoreOrigins(Map<Long, Long> erased, long now) {
-        erased.forEach((origin, stamp) -> {
-            past.note(origin, stamp);
-            future.seen().note(origin, stamp);
-            deferred.onErased(origin, stamp, now);
-        });
+    public void restoreMark(long stored, long inStep) {
+        merging.raiseMark(stored == 0 ? tombstones.horizonAt(inStep) : stored);
     }
 
-    /** Returns the restored entries that are stamped ahead of the clock. They are merged when it catches up. */
-    public List<Entry> waiting() {
-        return deferred.waiting();
-    }
-
-    /**
-     * Returns whether a version ranks below an entry that is {@link #waiting}. A store has to keep that entry instead, or what
-     * it had replaced could return after a restart. Only a new version or a correction changes the answer.
-     */
-    public boolean isProvisional(Entry version) {
-        return deferred.outranks(version);
+    /** Returns the greatest height that this node has dropped, and at least 1. A store saves it with each drop. */
+    public long mark() {
+        return merging.mark();
     }
 
     // ---- the application
@@ -195,28 +182,20 @@ public final class SharedState {
             throw new IllegalStateException("this node takes no part in shared state");
         }
         spreading.admit(now);
-        DeltaMutator mutator = new DeltaMutator(context, now);
+        DeltaMutator mutator = mutator(now);
         List<Entry> entries =
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
-        entries = new ArrayList<>(entries);
-        entries.replaceAll(entry -> withPredecessor(entry, now));
         refuseIfFull(entries);
         if (write instanceof Write.Fact fact) {
-            ownFacts.wrote(fact, clock.wallMillis(now));
+            ownFacts.wrote(fact, clock.latestMillis(now));
         }
         put(entries, now, out);
         counters.add(Counter.STATE_WRITES, entries.size());
         return entries;
     }
 
-    /** A later process may have to correct the write, and knows only what is stored. Other kinds have one writer per entry. */
-    private Entry withPredecessor(Entry entry, long now) {
-        if (entry.id().kind() != StateKind.MAP) {
-            return entry;
-        }
-        Entry before = table.find(entry.id());
-        Entry write = clocks.mayBeAhead(now) ? entry.replacing(before) : entry;
-        return deferred.aboveWaiting(write.following(before));
+    private DeltaMutator mutator(long now) {
+        return new DeltaMutator(context, merging, now);
     }
 
     private void refuseIfFull(List<Entry> entries) {
@@ -232,101 +211,45 @@ public final class SharedState {
     private void put(List<Entry> entries, long now, Outbox out) {
         for (Entry entry : entries) {
             Entry before = table.find(entry.id());
-            put(corrections.forWrite(before, entry, now), now, out);
-            put(corrections.forOverwriting(before, entry, now), now, out);
-            past.note(entry);
-            unreplicated.wrote(before, entry, now, clock);
+            unreplicated.remove(before);
+            unreplicated.add(entry);
             merging.put(entry, out);
             spreading.spread(entry, 0, now, out);
+            for (Entry correction : merging.obsoleteCorrections(before)) {
+                put(List.of(mutator(now).end(correction)), now, out);
+            }
         }
     }
 
     // ---- from others
 
-    /** Merges an entry from another member, and tells the sender if it has to drop that version. */
-    private void receive(@Nullable Address teller, Entry entry, int hops, long now, Outbox out) {
-        requested.remove(entry.hash());
-        if (merge(entry, hops, now, out) == Outcome.GAVE_WAY && teller != null) {
-            StateFrame.Pushed pushed = new StateFrame.Pushed(entry.givenUp(), StateFrame.Pushed.OLD);
-            sending.packet(teller, new StateFrame.News(List.of(pushed), List.of(), List.of()), out);
+    /** Merges an entry from another member, and spreads it if it is new. */
+    private void receive(Entry arrived, int hops, long now, Outbox out) {
+        counters.count(Counter.STATE_COPIES);
+        requested.remove(arrived.hash());
+        Entry before = table.find(arrived.id());
+        Entry entry = before == null ? arrived : arrived.sharingId(before);
+        if (merging.merge(entry, now, out) == Outcome.TAKEN) {
+            counters.count(Counter.STATE_TAKEN);
+            unreplicated.remove(before);
+            spreading.spread(entry, hops, now, out);
+            if (entry.id().kind() == StateKind.FACT) {
+                put(ownFacts.answer(entry, mutator(now)), now, out);
+            }
         }
         exchange.arrived(entry.hash(), now, out);
     }
 
-    /** Merges an entry, and spreads it if it is new. */
-    private Outcome merge(Entry arrived, int hops, long now, Outbox out) {
-        counters.count(Counter.STATE_COPIES);
-        restamping.catchUp(now, out);
-        Entry before = table.find(arrived.id());
-        Entry entry = before == null ? arrived : displaced.resolve(arrived.sharingId(before), before, now);
-        if (entry == null) {
-            return merging.postpone();
-        }
-        if (entry.hash() != arrived.hash() && future.isAhead(entry, now)) {
-            // It was in the table before the clock was set back.
-            unreplicated.replaced(before);
-            merging.put(entry, out);
-            return Outcome.KNOWN;
-        }
-        Outcome outcome = deferred.replaces(entry, now) ? Outcome.KNOWN : merging.merge(entry, now, out);
-        if (outcome != Outcome.REFUSED && (before == null || before.hash() != entry.hash())) {
-            past.onArrival(entry, now);
-        }
-        if (outcome == Outcome.TAKEN) {
-            counters.count(Counter.STATE_TAKEN);
-            taken(before, entry, hops, now, out);
-        } else if (outcome == Outcome.DISPUTED) {
-            unreplicated.replaced(before);
-            restamping.stand(before, entry, now, out);
-        } else if (outcome == Outcome.REFUSED && hidesOwnFacts(entry, before, now)) {
-            clock.witness(entry.time());
-            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
-        }
-        return outcome;
+    private void hearClock(Member member, StateFrame.Settled theirs, long now, Outbox out) {
+        time.hear(member.name(), theirs.wallMillis(), now);
+        followTime(now, out);
     }
 
-    /** Returns whether this node refuses a fact of its earlier process only because its own clock is behind, while the others believe that fact. */
-    private boolean hidesOwnFacts(Entry entry, @Nullable Entry before, long now) {
-        return ownFacts.isForeign(entry)
-                && entry.intact()
-                && (before == null || entry.supersedes(before))
-                && future.isAheadOnlyHere(entry, now);
-    }
-
-    /**
-     * Recognizes an own write from before a restamping. This process holds its latest write, so a greater one of its
-     * own must be older.
-     */
-    private boolean isOwnPredecessor(Entry entry, @Nullable Entry before) {
-        return before != null
-                && before.writer() == replica
-                && entry.writer() == replica
-                && entry.stamp() > before.stamp();
-    }
-
-    private void taken(@Nullable Entry before, Entry entry, int hops, long now, Outbox out) {
-        unreplicated.replaced(before);
-        displaced.onTaken(before, entry, now);
-        if (Correction.isVersionVector(entry)) {
-            future.seen().note(entry);
-            deferred.onVersionVector(entry);
-        }
-        if (future.isBack(entry) || isOwnPredecessor(entry, before)) {
-            restamping.stand(before, entry, now, out);
-            return;
-        }
-        put(corrections.forOvertaking(before, entry, now), now, out);
-        if (before != null && before.stamp() > entry.stamp()) {
-            put(corrections.forMissedOrigins(before, entry, now), now, out);
-            // The writer of a correction may never have seen these.
-            for (DisplacedVersions.Displaced each : displaced.outdated(entry.id(), now)) {
-                put(corrections.forOvertaking(each.version(), entry, each.past().origins(), now), now, out);
-            }
-        }
-        spreading.spread(entry, hops, now, out);
-        if (entry.id().kind() == StateKind.FACT) {
-            put(ownFacts.answer(entry, new DeltaMutator(context, now)), now, out);
-        }
+    /** Updates what depends on the pool's time, which may have jumped. */
+    private void followTime(long now, Outbox out) {
+        tombstones.onClock(now);
+        put(ownFacts.renewal(mutator(now)), now, out);
+        exchange.pollClocks(now, out);
     }
 
     /** Handles a packet about shared state. */
@@ -341,11 +264,16 @@ public final class SharedState {
             found.removeIf(entry -> !merging.sound(entry, out));
             spreading.sendTo(member, found, now, out);
         } else if (frame instanceof StateFrame.Summary summary) {
+            hearClock(member, summary.settled(), now, out);
             exchange.onSummary(member, summary, now, out);
+            if (!summary.answer()) {
+                responder.onSummary(member, summary, now, out);
+            }
         } else if (frame instanceof StateFrame.Cells cells) {
+            hearClock(member, cells.settled(), now, out);
             exchange.onCells(member, cells, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
-            exchange.onMoreCells(member, more, now, out);
+            responder.onMoreCells(member, more, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
         }
@@ -392,7 +320,7 @@ public final class SharedState {
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
         table.prefetch(news.entries());
         for (StateFrame.Pushed pushed : news.entries()) {
-            receive(from, pushed.entry(), pushed.hops(), now, out);
+            receive(pushed.entry(), pushed.hops(), now, out);
         }
         spreading.onAnnounced(from, Hashes.of(news.announced()), false, now, out);
         List<Long> large = news.large().isEmpty()
@@ -405,52 +333,11 @@ public final class SharedState {
 
     /** Answers a request about shared state that came over a stream. */
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
-        if (!config.enabled()) {
-            counters.count(Counter.STATE_STRANGERS);
-        } else if (frame instanceof StateFrame.Want want) {
-            List<Entry> found = table.findAll(want.hashes());
-            List<Entry> first = merging.soundChunk(found, out);
-            handoff.onFetched(now);
-            reply(stream, first, first.size() < found.size(), want.packed(), now, out);
-        } else if (frame instanceof StateFrame.FetchAll all) {
-            NavigableMap<EntryId, Entry> rest =
-                    all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
-            List<Entry> chunk = merging.soundChunk(rest.values(), out);
-            boolean more = !chunk.isEmpty()
-                    && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
-            handoff.onFetched(now);
-            reply(stream, chunk, more, false, now, out);
-        } else if (frame instanceof StateFrame.Offer offer) {
-            onOffer(stream, offer, now, out);
-        } else if (frame instanceof StateFrame.MoreCells more) {
-            exchange.onMoreCells(stream, more, now, out);
+        if (config.enabled()) {
+            responder.onRequest(stream, frame, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
         }
-    }
-
-    private void onOffer(long stream, StateFrame.Offer offer, long now, Outbox out) {
-        int refusals = merging.refusals();
-        List<Entry> givenUp = new ArrayList<>();
-        for (Entry entry : offer.entries()) {
-            if (merge(entry, StateFrame.Pushed.OLD - 1, now, out) == Outcome.GAVE_WAY) {
-                givenUp.add(entry.givenUp());
-            }
-        }
-        reply(stream, givenUp, handoff.begun() || merging.refusals() != refusals, false, now, out);
-    }
-
-    private void reply(long stream, List<Entry> entries, boolean more, boolean packed, long now, Outbox out) {
-        int news = entries.stream()
-                .filter(spreading::tells)
-                .mapToInt(sending::bytes)
-                .sum();
-        sending.reply(
-                stream,
-                new StateFrame.Chunk(
-                        Chunks.toSend(entries, packed), more, table.size(), tombstones.settled(now), packed),
-                news,
-                out);
     }
 
     /** Returns whether this node has opened that stream for shared state. */
@@ -463,8 +350,6 @@ public final class SharedState {
         offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
-            // It may be all that a newcomer has heard when its offer is taken.
-            clocks.onReached(chunk.settled().wallMillis());
             exchange.onChunk(stream, chunk, now, out);
             handoff.onReply(stream, chunk, now, out);
         } else if (frame instanceof StateFrame.Cells cells) {
@@ -491,9 +376,8 @@ public final class SharedState {
 
     /** See {@link Timer.StateExchangeTick}. */
     public void onExchangeTick(long now, Outbox out) {
-        restamping.onTick(now, out);
-        deferred.onTick(now, out);
-        put(ownFacts.renewal(new DeltaMutator(context, now)), now, out);
+        time.onTick(now, out);
+        followTime(now, out);
         tombstones.onTick(now, out);
         exchange.onTick(now, out);
     }
@@ -518,17 +402,29 @@ public final class SharedState {
         return table.snapshot();
     }
 
-    /** Returns this node's wall time, in milliseconds since 1970. */
+    /** Returns the pool's time, in milliseconds since 1970. */
     public long wallMillis(long now) {
         return clock.wallMillis(now);
     }
 
-    /**
-     * Returns by how many milliseconds this node's clock is ahead, if that makes most members refuse its writes;
-     * otherwise 0.
-     */
-    public long aheadMillis(long now) {
-        return Math.max(0, clocks.ahead(now));
+    /** Returns the pool's time as a value that any thread may read. */
+    public WallTime poolTime() {
+        return clock.wall();
+    }
+
+    /** Returns what this machine's clock shows, in milliseconds since 1970. */
+    public long machineMillis(long now) {
+        return time.machineMillis(now);
+    }
+
+    /** Returns how far this machine's clock is ahead of at least half of the members'; 0 within the allowed skew. */
+    public long clockOffsetMillis() {
+        return time.offsetMillis();
+    }
+
+    /** Returns how many tombstones are dated in the future, and cannot be dropped before then. */
+    public int futureTombstones() {
+        return tombstones.futureTombstones();
     }
 
     /** Returns the random number that identifies this process as a writer. */

@@ -78,7 +78,7 @@ public final class Sketch {
     }
 
     /** Returns the number of cells. */
-    int size() {
+    public int size() {
         return sums.length;
     }
 
@@ -114,7 +114,7 @@ public final class Sketch {
      *
      * @param there cells of the other set, at least one, and at most as many as here
      */
-    double needed(List<StateFrame.Cell> there) {
+    public double needed(List<StateFrame.Cell> there) {
         double net = (double) counts[0] - there.get(0).count();
         double sum = 0;
         for (int i = FIRST_REGULAR_CELL; i < there.size(); i++) {

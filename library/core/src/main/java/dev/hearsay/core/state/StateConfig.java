@@ -30,7 +30,8 @@ import java.time.Duration;
  *     Default 4 MiB: half a second at {@code bytesPerSecond}
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and at
  *     least when the state is nearly full; default 1 h. An expired entry gives up its value after this time
- * @param skewNanos how far ahead of this node's clock a stamp may be before the entry is quarantined. Default 1 min
+ * @param skewNanos how far this machine's clock may differ from most members' before the node warns and uses the
+ *     pool's time instead. Default 1 min; less than a second counts as one
  * @param leaseNanos how long a member's own facts hold after it has last confirmed them, which it does at half that
  *     time; default 1 h
  */

@@ -47,7 +47,7 @@ public sealed interface StateFrame {
      * Begins an exchange, in a packet of a few bytes. A member with the same state answers with its own summary, any
      * other with {@link Cells}.
      *
-     * @param number of the exchange, chosen by its initiator
+     * @param number of the exchange, chosen by its initiator; 0 if it only asks for the receiver's clock
      * @param answer whether this is an answer
      * @param sum of the hashes of all entries
      * @param count of entries
@@ -68,17 +68,13 @@ public sealed interface StateFrame {
     record Settled(long horizon, long keeps, long wallMillis) {
         private static final long NO_CLAIM = -1;
 
-        static Settled droppedUpTo(long stamp, long wallMillis) {
+        public static Settled droppedUpTo(long stamp, long wallMillis) {
             return new Settled(NO_CLAIM, stamp, wallMillis);
         }
 
         /** Returns the stamp up to which the sender has dropped tombstones; 0 for an older member, which drops them too early to follow. */
-        long dropped() {
-            return isOfEarlierRelease() ? 0 : keeps;
-        }
-
-        boolean isOfEarlierRelease() {
-            return horizon != NO_CLAIM;
+        public long dropped() {
+            return horizon == NO_CLAIM ? keeps : 0;
         }
     }
 
@@ -129,8 +125,8 @@ public sealed interface StateFrame {
     }
 
     /**
-     * Entries that the other side lacks, over a stream. The answer is a {@link Chunk} that names the versions which the
-     * sender should drop.
+     * Entries that the other side lacks, over a stream. The answer is a {@link Chunk}, which only earlier releases
+     * fill, with versions that the sender should drop.
      *
      * @param packed as in a {@link Chunk}; only after the receiver has sent a packed one
      */

@@ -2,7 +2,7 @@ package dev.hearsay.core.state;
 
 /** The kinds of entries this version understands: numbers on the wire. Entries of other kinds are kept and passed on, but not read. */
 public final class StateKind {
-    /** A {@link Correction}. It sorts first, so a full fetch brings it before the entry that it is about. */
+    /** A correction by release 0.3. It sorts first, so a full fetch brings it before the entry that it is about. */
     public static final int CORRECTION = 0;
 
     /** A fact that a member publishes about itself. It has one writer, and the newest version counts. */
@@ -26,7 +26,7 @@ public final class StateKind {
     private StateKind() {}
 
     /** Returns whether entries of that kind outlive their writer. A member states its facts again instead. */
-    static boolean isData(int kind) {
+    public static boolean isData(int kind) {
         return kind >= MAP && kind <= REGISTER;
     }
 

@@ -9,7 +9,7 @@ public final class StateOverrun extends IllegalStateException {
 
     private final long retryAfterMillis;
 
-    StateOverrun(String message, long retryAfterMillis) {
+    public StateOverrun(String message, long retryAfterMillis) {
         super(message);
         this.retryAfterMillis = retryAfterMillis;
     }

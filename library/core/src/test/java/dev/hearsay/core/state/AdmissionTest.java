@@ -22,6 +22,7 @@ import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.SummedTable;
 import dev.hearsay.core.state.Quarantine.Reason;
+import dev.hearsay.core.state.merge.Merging;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,20 +31,20 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What does not get in: entries that cannot be right, writes above a limit, writes too fast. */
-class AdmissionTest {
+public class AdmissionTest {
     private static final long STAMP = HybridClock.at(Replica.DAY);
     private static final Bytes KEY = Replica.bytes("k");
     private static final Bytes VALUE = Replica.bytes("v");
     private static final EntryId MAP = new EntryId(StateKind.MAP, "m", KEY, 0);
-    private static final long SKEW = HybridClock.at(60_000);
+    private static final long CENTURY = HybridClock.at(36_525 * 86_400_000L);
 
     static Stream<Arguments> wrong() {
         Entry good = Entry.of(MAP, STAMP, 7, 0, VALUE);
         return Stream.of(
                 of("another value", Reason.CORRUPT, raw(good, STAMP, false, STAMP, 0, Replica.bytes("w"), good.hash())),
                 of("another hash", Reason.CORRUPT, raw(good, STAMP, false, STAMP, 0, VALUE, good.hash() ^ 1)),
-                of("a stamp too far ahead", Reason.AHEAD, Entry.of(MAP, STAMP + SKEW + 1, 7, 0, VALUE)),
-                of("deleted too far ahead", Reason.AHEAD, good.deletedAt(STAMP + SKEW + 1, 7)),
+                of("a stamp without a successor", Reason.INVALID, Entry.of(MAP, Long.MAX_VALUE, 7, 0, VALUE)),
+                of("a floor without a successor", Reason.INVALID, good.withFloor(Long.MAX_VALUE)),
                 of("no stamp", Reason.INVALID, Entry.of(MAP, 0, 7, 0, VALUE)),
                 of("a stamp below nothing", Reason.INVALID, Entry.of(MAP, -5, 7, 0, VALUE)),
                 of("deleted before it was written", Reason.INVALID, good.deletedAt(STAMP - 1, 7)),
@@ -72,8 +73,8 @@ class AdmissionTest {
     static Stream<Arguments> right() {
         Entry good = Entry.of(MAP, STAMP, 7, 0, VALUE);
         return Stream.of(
-                of("as far ahead as clocks may be", Reason.AHEAD, Entry.of(MAP, STAMP + SKEW, 7, 0, VALUE)),
-                of("a tombstone as far ahead", Reason.AHEAD, good.deletedAt(STAMP + SKEW, 7)),
+                of("a century ahead", Reason.INVALID, Entry.of(MAP, STAMP + CENTURY, 7, 0, VALUE)),
+                of("a tombstone as far ahead", Reason.INVALID, good.deletedAt(STAMP + CENTURY, 7)),
                 of("a tombstone of the same time", Reason.INVALID, Entry.tombstone(MAP, STAMP, 7)),
                 of("a counter", Reason.INVALID, entry(StateKind.COUNTER, KEY, -1, counted())),
                 of(
@@ -152,7 +153,7 @@ class AdmissionTest {
     @Test
     void a_member_has_a_bounded_number_of_facts() {
         SharedState state = state(StateConfig.DEFAULTS);
-        for (int i = 0; i < OwnFacts.MAX_FACTS; i++) {
+        for (int i = 0; i < 1024; i++) {
             state.write(new Write.Fact(Replica.bytes("k" + i), VALUE), 0, new Silent());
         }
         IllegalArgumentException refused = assertThrows(
@@ -222,7 +223,7 @@ class AdmissionTest {
         return state(config, new Counters());
     }
 
-    static NodeContext node(Counters counters) {
+    public static NodeContext node(Counters counters) {
         return new NodeContext(
                 "n1",
                 Config.lan(),

@@ -6,22 +6,23 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.Combinators;
 
 /** Arbitrary entries that may meet: of few ids and few stamps, so that each case of their order comes up. */
-final class Entries {
+public final class Entries {
     private Entries() {}
 
     /** Versions of one entry, right in themselves. */
     static Arbitrary<Entry> versions(EntryId id) {
         Arbitrary<Long> stamps = Arbitraries.longs().between(1, 5).map(n -> HybridClock.at(Replica.DAY) + n);
+        Arbitrary<Long> floors = Arbitraries.oneOf(Arbitraries.just(0L), stamps);
         Arbitrary<Long> writers = Arbitraries.of(1L, 2L, -3L);
         Arbitrary<Long> ends = Arbitraries.of(0L, Replica.DAY + 10, Replica.DAY + 20);
         Arbitrary<Bytes> values = Arbitraries.of("", "a", "b").map(Replica::bytes);
         return Combinators.combine(
-                        stamps, writers, ends, values, Arbitraries.integers().between(0, 5))
-                .as((stamp, writer, end, value, how) -> {
+                        stamps, writers, ends, values, Arbitraries.integers().between(0, 5), floors)
+                .as((stamp, writer, end, value, how, floor) -> {
                     Bytes fitting = fitting(id, value);
-                    Entry entry = Entry.of(id, stamp, writer, end, fitting);
+                    Entry entry = Entry.of(id, stamp, writer, end, fitting).withFloor(floor);
                     return switch (how) {
-                        case 0 -> Entry.tombstone(id, stamp, writer);
+                        case 0 -> Entry.tombstone(id, stamp, writer).withFloor(floor);
                         case 1 -> entry.deletedAt(stamp + 2, 2);
                         case 2 -> entry.deletedAt(stamp + 3, -3);
                         default -> entry;
@@ -51,7 +52,7 @@ final class Entries {
                         kind == StateKind.FACT || kind == StateKind.MAP ? 0 : owner));
     }
 
-    static Arbitrary<Entry> any() {
+    public static Arbitrary<Entry> any() {
         return ids().flatMap(Entries::versions);
     }
 }

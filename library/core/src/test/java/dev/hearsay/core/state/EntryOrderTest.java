@@ -35,7 +35,8 @@ class EntryOrderTest {
     @Property
     void a_tombstone_is_between_what_it_deletes_and_all_that_is_written_later(@ForAll("versions") Entry version) {
         Entry tombstone = version.deletedAt(version.time() + 100, 3);
-        Entry later = Entry.of(version.id(), version.stamp() + 1, 0, 0, Bytes.EMPTY);
+        Entry later =
+                Entry.of(version.id(), version.stamp() + 1, 0, 0, Bytes.EMPTY).superseding(version);
         assertTrue(version.deleted() || tombstone.supersedes(version));
         assertTrue(later.supersedes(tombstone) && later.supersedes(version));
         assertTrue(tombstone.intact() && later.intact());

@@ -27,7 +27,7 @@ class HybridClockTest {
                 case 0 -> clock.set(Replica.DAY + random.nextInt(20_000) - 10_000, now);
                 case 1 -> {
                     long heard = HybridClock.at(Replica.DAY + random.nextInt(20_000)) + random.nextInt(70_000);
-                    clock.witness(heard);
+                    clock.witness(heard, now);
                     latest = Math.max(latest, heard);
                     furthest = Math.max(furthest, HybridClock.millis(heard));
                 }
@@ -52,7 +52,7 @@ class HybridClockTest {
         long first = clock.next(0);
         assertEquals(HybridClock.at(Replica.DAY), first);
         long last = first;
-        for (int i = 1; i < 1 << HybridClock.COUNTER_BITS; i++) {
+        for (int i = 1; i < 1 << 16; i++) {
             last = clock.next(MILLI - 1);
         }
         assertEquals(Replica.DAY, HybridClock.millis(last));
@@ -64,16 +64,26 @@ class HybridClockTest {
     }
 
     @Test
-    void a_wall_clock_that_jumps_back_does_not_take_the_stamps_with_it() {
+    void stamps_fall_with_the_wall_clock_only_beyond_the_skew() {
         HybridClock clock = new HybridClock();
         clock.set(Replica.DAY, 0);
         long before = clock.next(0);
-        clock.set(Replica.DAY - 3_600_000, MILLI);
-        assertEquals(Replica.DAY - 3_600_000, clock.wallMillis(MILLI));
-        assertEquals(before + 1, clock.next(MILLI));
-        assertEquals(before + 2, clock.next(1_000 * MILLI));
-        // An hour later it is where it was.
-        assertEquals(HybridClock.at(Replica.DAY + 1), clock.next((3_600_000 + 2) * MILLI));
+
+        clock.set(Replica.DAY - 60_000, 0);
+        assertEquals(before + 1, clock.next(0));
+
+        clock.set(Replica.DAY - 60_001, 0);
+        assertEquals(HybridClock.at(Replica.DAY - 60_001), clock.next(0));
+    }
+
+    @Test
+    void a_stamp_beyond_the_skew_does_not_advance_the_clock() {
+        HybridClock clock = new HybridClock();
+        clock.set(Replica.DAY, 0);
+
+        clock.witness(HybridClock.at(Replica.DAY + 60_001), 0);
+
+        assertEquals(HybridClock.at(Replica.DAY), clock.next(0));
     }
 
     @Test

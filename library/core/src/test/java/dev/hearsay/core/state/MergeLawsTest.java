@@ -3,6 +3,7 @@ package dev.hearsay.core.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -23,7 +25,9 @@ class MergeLawsTest {
     private static final long NOW = 1_000_000_000L;
 
     /** What entries are compared by, written down once more. */
-    private static final Comparator<Entry> GREATNESS = Comparator.comparingLong(Entry::stamp)
+    private static final Comparator<Entry> GREATNESS = Comparator.comparingLong(
+                    (Entry entry) -> Math.max(entry.stamp(), entry.floor()))
+            .thenComparingLong(Entry::stamp)
             .thenComparing(Entry::deleted)
             .thenComparingLong(Entry::time)
             .thenComparing(Entry::writer, Long::compareUnsigned)
@@ -102,6 +106,36 @@ class MergeLawsTest {
         int most = StateTable.KEPT_CELLS;
         assertEquals(sketch.cells(most), table.sketch(most).cells(most));
         assertEquals(sketch.cells(most), table.sketch(4 * most).cells(most));
+    }
+
+    @Property(tries = 300)
+    void merging_is_commutative_associative_and_idempotent_whatever_the_clocks_show(@ForAll long seed) {
+        Random random = new Random(seed);
+        List<Replica> writers = List.of(new Replica(1, 0), new Replica(3, 0), new Replica(5, 0));
+        for (int step = 0; step < 40; step++) {
+            Replica writer = writers.get(random.nextInt(3));
+            Bytes key = Replica.bytes("k" + random.nextInt(3));
+            switch (random.nextInt(6)) {
+                case 0 -> writer.clock.set(Replica.DAY * random.nextInt(3), NOW);
+                case 1 -> writer.pull(writers.get(random.nextInt(3)), NOW);
+                case 2 -> writer.write(new Write.MapRemove("a", key), NOW);
+                case 3 -> writer.write(new Write.RegisterSet("a", key, 0), NOW);
+                default -> writer.write(new Write.MapPut("a", key, Replica.bytes("v" + step), 0), NOW);
+            }
+        }
+        BinaryOperator<Replica> join = (one, other) -> {
+            Replica both = new Replica(9, Replica.DAY * (random.nextInt(3) - 1));
+            both.pull(one, NOW);
+            both.pull(other, NOW);
+            return both;
+        };
+        Replica a = writers.get(0);
+        Replica b = writers.get(1);
+        Replica c = writers.get(2);
+
+        same(join.apply(a, b), join.apply(b, a));
+        same(join.apply(join.apply(a, b), c), join.apply(a, join.apply(b, c)));
+        same(a, join.apply(a, a));
     }
 
     private static void same(Replica one, Replica other) {

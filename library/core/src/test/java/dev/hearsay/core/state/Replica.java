@@ -8,28 +8,29 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.state.merge.DeltaMutator;
+import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.StateContext;
+import dev.hearsay.core.state.table.StateTable;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
 /** A table that is written to and merged with others, without a network: what a node does with entries, and no more. */
-final class Replica {
+public final class Replica {
     /** A day in 2026, in milliseconds since 1970. */
-    static final long DAY = 1_780_000_000_000L;
+    public static final long DAY = 1_780_000_000_000L;
 
     final StateTable table = new StateTable(1);
     final HybridClock clock = new HybridClock();
     final Counters counters = new Counters();
     final Quarantine quarantine = new Quarantine();
-    final FutureStamps future;
     final Merging merging;
-    final OtherClocks clocks;
-    final Corrections corrections;
     final Ears out = new Ears();
     private final StateContext context;
 
     /** What it tells the application. */
-    static class Ears implements Outbox {
+    public static class Ears implements Outbox {
         final List<Event> events = new ArrayList<>();
 
         @Override
@@ -71,14 +72,11 @@ final class Replica {
     Replica(long id, long aheadMillis, StateConfig config) {
         context = new StateContext(config, id, table, clock, counters);
         clock.set(DAY + aheadMillis, 0);
-        clocks = new OtherClocks(context, most -> most);
-        future = new FutureStamps(context, clocks);
-        merging = new Merging(context, quarantine, future);
-        corrections = new Corrections(context, merging.order(), future);
+        merging = new Merging(context, quarantine);
     }
 
     List<Entry> write(Write write, long now) {
-        List<Entry> entries = new DeltaMutator(context, now).entries(write);
+        List<Entry> entries = new DeltaMutator(context, merging, now).entries(write);
         for (Entry entry : entries) {
             merging.put(entry, out);
         }
@@ -96,7 +94,7 @@ final class Replica {
         }
     }
 
-    static Bytes bytes(String text) {
+    public static Bytes bytes(String text) {
         return Bytes.of(text.getBytes(StandardCharsets.UTF_8));
     }
 }

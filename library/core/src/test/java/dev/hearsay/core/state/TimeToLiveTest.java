@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.state.merge.Merging;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +83,7 @@ class TimeToLiveTest {
     @ValueSource(longs = {1L << 47, 1L << 48, 1L << 60, Long.MAX_VALUE})
     void an_end_beyond_all_stamps_never_comes(long end) {
         Entry entry = Entry.of(id("a"), stamp(5), 2, end, VALUE);
-        assertEquals(Long.MAX_VALUE, entry.over());
+        assertEquals(Long.MAX_VALUE, entry.endStamp());
         assertTrue(entry.holds(Replica.DAY));
     }
 
@@ -91,8 +92,8 @@ class TimeToLiveTest {
         long most = Long.MAX_VALUE >>> 17;
         Entry entry = replica.write(new Write.MapPut("x", KEY, VALUE, most), 0).get(0);
         assertEquals(Replica.DAY + most, entry.expires());
-        assertNotEquals(0, entry.over());
-        assertTrue(entry.over() > entry.stamp());
+        assertNotEquals(0, entry.endStamp());
+        assertTrue(entry.endStamp() > entry.stamp());
         for (long wrong : new long[] {-1, most + 1, Long.MIN_VALUE}) {
             IllegalArgumentException refused = assertThrows(
                     IllegalArgumentException.class, () -> replica.write(new Write.MapPut("x", KEY, VALUE, wrong), 0));

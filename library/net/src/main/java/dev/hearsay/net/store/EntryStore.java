@@ -23,7 +23,7 @@ interface EntryStore {
         Kept with(List<Entry> others) {
             Map<EntryId, Entry> last = new LinkedHashMap<>();
             for (List<Entry> some : List.of(entries, others)) {
-                some.forEach(entry -> last.merge(entry.id(), entry, (a, b) -> b.outranks(a) ? b : a));
+                some.forEach(entry -> last.merge(entry.id(), entry, (a, b) -> b.supersedes(a) ? b : a));
             }
             return new Kept(List.copyOf(last.values()), marks, damaged);
         }
@@ -39,10 +39,10 @@ interface EntryStore {
      *
      * @param replicas the processes of this node whose writes may exist nowhere else
      * @param synced the stamp up to which another member had everything; 0 if that is not known
-     * @param origins the last stamp of each origin among the versions that were replaced
+     * @param dropped the greatest height among the entries that were dropped; 0 if that is not known
      */
-    record Marks(Set<Long> replicas, long synced, Map<Long, Long> origins) {
-        static final Marks NONE = new Marks(Set.of(), 0, Map.of());
+    record Marks(Set<Long> replicas, long synced, long dropped) {
+        static final Marks NONE = new Marks(Set.of(), 0, 0);
     }
 
     /**

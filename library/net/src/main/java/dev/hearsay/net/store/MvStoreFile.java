@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +44,8 @@ final class MvStoreFile implements EntryStore {
     private static final String REPLICAS_MARK = "replicas";
     private static final String SYNCED_MARK = "synced";
 
-    /** Pairs of an origin and its last stamp. Earlier releases neither read nor update it. */
-    private static final String ORIGINS_MARK = "origins";
+    /** The greatest height that was dropped. Releases up to 0.3 neither read nor update it. */
+    private static final String DROPPED_MARK = "dropped";
 
     /** 1 if there are entries. The library takes a map whose root it cannot find for an empty one. */
     private static final String FILLED_MARK = "filled";
@@ -200,15 +199,6 @@ final class MvStoreFile implements EntryStore {
         return numbers.hasNext() ? numbers.next() : 0;
     }
 
-    private Map<Long, Long> origins() {
-        List<Long> numbers = numbers(ORIGINS_MARK);
-        Map<Long, Long> origins = new LinkedHashMap<>();
-        for (int i = 0; i + 1 < numbers.size(); i += 2) {
-            origins.put(numbers.get(i), numbers.get(i + 1));
-        }
-        return origins;
-    }
-
     private static String text(Stream<Long> numbers) {
         return numbers.map(Long::toHexString).collect(Collectors.joining(","));
     }
@@ -252,8 +242,10 @@ final class MvStoreFile implements EntryStore {
                     reading.reason(),
                     all.size());
         }
-        Marks read =
-                new Marks(new LinkedHashSet<>(numbers(REPLICAS_MARK)), incomplete ? 0 : number(SYNCED_MARK), origins());
+        Marks read = new Marks(
+                new LinkedHashSet<>(numbers(REPLICAS_MARK)),
+                incomplete ? 0 : number(SYNCED_MARK),
+                number(DROPPED_MARK));
         return new Kept(all, read, reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0));
     }
 
@@ -267,10 +259,7 @@ final class MvStoreFile implements EntryStore {
                 formatDue = false;
             }
             beside.put(REPLICAS_MARK, text(written.replicas().stream()));
-            beside.put(
-                    ORIGINS_MARK,
-                    text(written.origins().entrySet().stream()
-                            .flatMap(each -> Stream.of(each.getKey(), each.getValue()))));
+            beside.put(DROPPED_MARK, Long.toHexString(written.dropped()));
             beside.put(ON_DISK_MARK, Long.toHexString(versionOnDisk));
             beside.put(SYNCED_MARK, Long.toHexString(written.synced()));
             changes.forEach((id, entry) -> {

@@ -3,7 +3,6 @@ package dev.hearsay.net.store;
 import dev.hearsay.HearsayException;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.Origins;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
 import java.io.IOException;
@@ -65,9 +64,6 @@ public final class StoreMerge {
     private static Marks marks(Marks one, Marks other) {
         Set<Long> replicas = new LinkedHashSet<>(one.replicas());
         replicas.addAll(other.replicas());
-        Origins origins = new Origins();
-        one.origins().forEach(origins::note);
-        other.origins().forEach(origins::note);
-        return new Marks(replicas, Math.min(one.synced(), other.synced()), origins.latest());
+        return new Marks(replicas, Math.min(one.synced(), other.synced()), Math.max(one.dropped(), other.dropped()));
     }
 }

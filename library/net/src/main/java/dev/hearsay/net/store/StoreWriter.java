@@ -4,7 +4,6 @@ import dev.hearsay.HearsayException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.Origins;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
 import dev.hearsay.node.state.StateStore;
@@ -71,7 +70,7 @@ public final class StoreWriter implements StateStore {
     /** The pending changes whose write has failed before. Their callers have been told. */
     private final Set<EntryId> refused = new HashSet<>();
 
-    private final Origins origins = new Origins();
+    private long dropped;
     private Set<Long> replicas = Set.of();
     private long synced;
     private long syncedWritten;
@@ -100,7 +99,7 @@ public final class StoreWriter implements StateStore {
         this.kept = kept;
         this.synced = kept.marks().synced();
         this.syncedWritten = synced;
-        kept.marks().origins().forEach(origins::note);
+        this.dropped = kept.marks().dropped();
         this.bytes = store.bytes();
     }
 
@@ -143,14 +142,14 @@ public final class StoreWriter implements StateStore {
     }
 
     @Override
-    public Map<Long, Long> origins() {
-        return kept.marks().origins();
+    public long mark() {
+        return kept.marks().dropped();
     }
 
     @Override
-    public void erased(Entry version) {
+    public void mark(long height) {
         synchronized (lock) {
-            origins.note(version);
+            dropped = height;
         }
     }
 
@@ -189,7 +188,7 @@ public final class StoreWriter implements StateStore {
     public void synced(long stamp) {
         synchronized (lock) {
             boolean first = synced == syncedWritten;
-            synced = Math.max(synced, stamp);
+            synced = stamp;
             if (first && synced != syncedWritten) {
                 lock.notifyAll();
             }
@@ -294,8 +293,8 @@ public final class StoreWriter implements StateStore {
             for (long left = left(since); left > 0; left = left(since)) {
                 lock.wait(left == FOR_EVER ? 0 : TimeUnit.NANOSECONDS.toMillis(left) + 1);
             }
-            Batch batch = new Batch(
-                    pending, Set.copyOf(refused), waiting, new Marks(replicas, synced, origins.latest()), closing);
+            Batch batch =
+                    new Batch(pending, Set.copyOf(refused), waiting, new Marks(replicas, synced, dropped), closing);
             pending = new LinkedHashMap<>();
             refused.clear();
             waiting = new ArrayList<>();

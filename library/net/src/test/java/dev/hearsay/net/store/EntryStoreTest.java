@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
 class EntryStoreTest {
-    private static final Marks MARKS = new Marks(Set.of(-7L, 12L), 1234, Map.of(-7L, 99L, 5L, 99L));
+    private static final Marks MARKS = new Marks(Set.of(-7L, 12L), 1234, 99);
 
     @TempDir
     private Path directory;

@@ -43,6 +43,9 @@ public interface FeatureContext {
     /** On the loop: returns the entries of shared state, with the changes of this turn. Writes go through a turn. */
     NavigableMap<EntryId, Entry> entries();
 
+    /** Returns the pool's time, by which facts and entries expire, in milliseconds since 1970. */
+    long poolMillis();
+
     /** Sends a request, as {@link dev.hearsay.api.Cluster#request} does. */
     <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload);
 

@@ -232,7 +232,7 @@ final class Round {
                     transfers.take(copy.member(), map, copy.item()), (kept, taken) -> wins ? taken : kept);
         }
         Lineage best = winner.map(copy -> copy.item().lineage()).orElse(own);
-        Lineage lineage = best.equals(Lineage.NONE) ? new Lineage(host.loop().wallMillis(), 0) : best.next();
+        Lineage lineage = best.equals(Lineage.NONE) ? new Lineage(host.context().poolMillis(), 0) : best.next();
         return state.thenAccept(bytes -> {
             if (!cancelled) {
                 holdings.acquire(partition, lineage, bytes);

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
@@ -53,6 +54,7 @@ public final class Catalog {
     private record Provider(long process, Host host, TreePMap<String, ServiceInstance> instances) {}
 
     private final NodeLoop loop;
+    private final LongSupplier poolMillis;
     private final Consumer<Set<String>> onChange;
     private final Consumer<Set<String>> onUnlistedChange;
     private final LogLimit malformedLines = new LogLimit();
@@ -71,8 +73,13 @@ public final class Catalog {
      * @param onChange gets the {@linkplain #fold folded} names of changed services, on the loop
      * @param onUnlistedChange likewise, for {@link #offersUnlisted}
      */
-    public Catalog(NodeLoop loop, Consumer<Set<String>> onChange, Consumer<Set<String>> onUnlistedChange) {
+    public Catalog(
+            NodeLoop loop,
+            LongSupplier poolMillis,
+            Consumer<Set<String>> onChange,
+            Consumer<Set<String>> onUnlistedChange) {
         this.loop = loop;
+        this.poolMillis = poolMillis;
         this.onChange = onChange;
         this.onUnlistedChange = onUnlistedChange;
     }
@@ -229,7 +236,7 @@ public final class Catalog {
         ClusterMember member = ApiConversion.toApi(known);
         CheckState health = health(member);
         Provider before = providers.get(name);
-        // The facts of an earlier process can return when a wrong clock is corrected.
+        // The facts of an earlier process with a clock that was ahead win until the present one has seen them.
         boolean back = before == null
                 || before.process != process(name, entries)
                 || (before.host.leaving() && health.status() == HealthStatus.PASSING);
@@ -252,7 +259,7 @@ public final class Catalog {
 
     /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
     private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, loop.wallMillis());
+        Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, poolMillis.getAsLong());
         try {
             return value != null && Long.parseLong(value.text()) >= member.incarnation();
         } catch (NumberFormatException malformed) {
@@ -297,7 +304,7 @@ public final class Catalog {
     }
 
     private @Nullable ServiceFact fact(String member, String serviceId, NavigableMap<EntryId, Entry> entries) {
-        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), loop.wallMillis());
+        Bytes value = Views.fact(entries, member, ServiceFact.key(serviceId), poolMillis.getAsLong());
         ServiceFact fact = value == null ? null : ServiceFact.decode(serviceId, value);
         if (value != null && fact == null && malformedLines.pass(loop.nanoTime())) {
             log.warn(

@@ -46,6 +46,7 @@ public final class NodeServices implements Services, Feature {
         this.context = context;
         this.catalog = new Catalog(
                 context.loop(),
+                context::poolMillis,
                 names -> {
                     tellFollowers(names);
                     watches.forEach(watch -> watch.offer(names));

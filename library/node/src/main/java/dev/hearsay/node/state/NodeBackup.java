@@ -124,7 +124,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public long wallMillis() {
-        return context.loop().wallMillis();
+        return context.poolMillis();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster.Listener;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
@@ -19,11 +18,11 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
-import dev.hearsay.core.state.Origins;
 import dev.hearsay.core.state.Quarantine;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Feature;
@@ -46,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +84,7 @@ public final class NodeSharedState implements State, Feature {
 
     private StateChanges changes = new StateChanges(0);
     private long replica;
-    private long beganMillis;
+    private long beganAt;
     private boolean begun;
 
     private final LogLimit quarantineLines = new LogLimit();
@@ -102,8 +102,7 @@ public final class NodeSharedState implements State, Feature {
     private final Map<String, List<Entry>> dropped = new LinkedHashMap<>();
 
     private final List<Event.StateChanged> unkept = new ArrayList<>();
-    private final ProvisionalVersions provisional =
-            new ProvisionalVersions(version -> this.core.isProvisional(version));
+    private final PoolClock clock;
 
     /** The futures that wait for a comparison, by member. */
     private final Map<String, List<CompletableFuture<Void>>> comparisons = new LinkedHashMap<>();
@@ -124,6 +123,7 @@ public final class NodeSharedState implements State, Feature {
         this.context = context;
         this.config = context.setup().state();
         this.nodeStats = nodeStats;
+        this.clock = new PoolClock(context.name(), context.loop());
         this.store = store;
         this.backup = new NodeBackup(context, this);
         this.stateLog = new StateLog(context.name(), config);
@@ -141,12 +141,12 @@ public final class NodeSharedState implements State, Feature {
         core = state;
         replica = state.replica();
         changes = new StateChanges(replica);
-        beganMillis = context.loop().wallMillis();
-        state.onClock(beganMillis, now);
+        beganAt = now;
+        state.onClock(context.loop().wallMillis(), now);
         if (store != null) {
             List<Entry> kept = store.takeEntries();
             Set<Long> writers = store.writtenBy();
-            state.restoreOrigins(store.origins(), now);
+            state.restoreMark(store.mark(), store.synced());
             int refused = state.restore(kept, store.synced(), writers, now, out);
             if (refused > 0) {
                 log.warn(
@@ -155,7 +155,7 @@ public final class NodeSharedState implements State, Feature {
                         refused,
                         kept.size());
             }
-            ClockLog.waiting(state.waiting(), kept.size(), context.name(), beganMillis);
+            store.mark(state.mark());
             store.begin(alone(kept, writers, store.synced(), replica));
         }
         begun = true;
@@ -182,7 +182,7 @@ public final class NodeSharedState implements State, Feature {
             entries.apply(change, entries());
             if (!changed) {
                 changed = true;
-                turnMillis = context.loop().wallMillis();
+                turnMillis = poolMillis();
             }
             if (begun && !dropped.isEmpty()) {
                 unkept.add(change);
@@ -200,6 +200,9 @@ public final class NodeSharedState implements State, Feature {
                 store.synced(synced.stamp());
             }
             return true;
+        } else if (event instanceof Event.StateClockApart apart) {
+            clock.log(apart, core);
+            return true;
         } else if (event instanceof Event.StateQuarantined quarantined) {
             logQuarantined(quarantined.what());
             return true;
@@ -215,8 +218,7 @@ public final class NodeSharedState implements State, Feature {
             afterHandoff.clear();
             return true;
         }
-        return stateLog.on(event, context.loop().nanoTime())
-                || ClockLog.on(event, context.name(), context.loop()::wallMillis);
+        return stateLog.on(event, context.loop().nanoTime());
     }
 
     private void onCompared(Event.StateCompared compared) {
@@ -252,7 +254,7 @@ public final class NodeSharedState implements State, Feature {
             log.warn(
                     "node '{}' has an entry of shared state that {}: {} '{}'; it is not used{}",
                     context.name(),
-                    ClockLog.wrong(what, entries(), context.loop().wallMillis()),
+                    what.reason().text(),
                     StateKind.text(id.kind()),
                     id.collection(),
                     quarantineLines.takeHeldBack());
@@ -262,16 +264,15 @@ public final class NodeSharedState implements State, Feature {
     private void keep(Event.StateChanged change) {
         Entry after = change.after();
         Entry before = change.before();
-        if (store != null && before != null && Origins.isErased(before, after)) {
-            store.erased(before);
-        }
-        Entry subject = after == null ? before : after;
-        if (store != null && subject != null && provisional.admits(subject.id(), after)) {
-            store.changed(subject.id(), after);
+        if (store != null && after != null) {
+            store.changed(after.id(), after);
+        } else if (store != null && before != null) {
+            store.mark(core.mark());
+            store.changed(before.id(), null);
         }
         if (after != null && after.writer() != replica) {
             long written = HybridClock.millis(after.time());
-            if (written >= beganMillis) {
+            if (written >= core.wallMillis(beganAt)) {
                 delays.count(turnMillis - written);
             }
         }
@@ -292,11 +293,6 @@ public final class NodeSharedState implements State, Feature {
             unkept.forEach(this::keep);
             unkept.clear();
         }
-        if (store != null) {
-            for (Entry version : provisional.takeFinal()) {
-                store.changed(version.id(), version);
-            }
-        }
         stateLog.endTurn();
         if (changed) {
             changed = false;
@@ -316,7 +312,20 @@ public final class NodeSharedState implements State, Feature {
         return core.entries();
     }
 
+    /** Publishes the pool's time. If it has jumped back, names each member's first fact, as facts may have looked expired. */
+    public void publishTime(Consumer<EntryId> readAgain) {
+        if (begun && clock.publish(core)) {
+            Views.collections(entries(), StateKind.FACT)
+                    .forEach(member -> readAgain.accept(EntryId.first(StateKind.FACT, member)));
+        }
+    }
+
     // ---- on any thread
+
+    /** Returns the pool's time, in milliseconds since 1970. */
+    public long poolMillis() {
+        return clock.millis();
+    }
 
     @Override
     public CompletableFuture<Void> fact(String key, byte[] value) {
@@ -376,7 +385,7 @@ public final class NodeSharedState implements State, Feature {
 
     /** Returns the published values at this moment. */
     EntriesView view() {
-        return entries.view(context.loop().wallMillis());
+        return entries.view(poolMillis());
     }
 
     @Override
@@ -459,6 +468,7 @@ public final class NodeSharedState implements State, Feature {
             dropped += each.dropped().get();
         }
         figures.put("state_listener_dropped", dropped);
+        clock.addFigures(figures);
         Propagation delay = delays.snapshot();
         figures.put("state_delay_p50_ms", delay.quantile(0.5).toMillis());
         figures.put("state_delay_p99_ms", delay.quantile(0.99).toMillis());
@@ -546,7 +556,6 @@ public final class NodeSharedState implements State, Feature {
         private final Result<T> result;
         private final CompletableFuture<T> promise;
         private @Nullable T value;
-        private long aheadMillis;
 
         PendingWrite(Write write, Result<T> result, CompletableFuture<T> promise) {
             this.write = write;
@@ -562,15 +571,12 @@ public final class NodeSharedState implements State, Feature {
             }
             List<Entry> written = state.write(write, now, out);
             value = result.of(written, state, now);
-            aheadMillis = written.isEmpty() ? 0 : state.aheadMillis(now);
         }
 
         /** Completes the caller's future, after the store has saved the write or failed to. */
         void complete(@Nullable IOException failure) {
             if (failure != null) {
                 context.promises().fail(promise, failure);
-            } else if (aheadMillis > 0) {
-                context.promises().fail(promise, new ClockAhead(aheadMillis));
             } else {
                 context.promises().complete(promise, value);
             }

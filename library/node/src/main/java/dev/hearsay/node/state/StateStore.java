@@ -21,8 +21,8 @@ public interface StateStore {
     /** Returns the stamp up to which another member had everything; 0 if that is not known. */
     long synced();
 
-    /** Returns the last stamp of the latest origins among the {@link #erased} versions, as they were stored. */
-    Map<Long, Long> origins();
+    /** Returns the stored mark, the greatest height that was ever dropped; 0 if the store has none. */
+    long mark();
 
     /** Starts to store changes. The writers are the processes whose writes may exist nowhere else. */
     void begin(Set<Long> writers);
@@ -34,8 +34,8 @@ public interface StateStore {
      */
     void admit();
 
-    /** Records the origin and stamp of a version, no later than the change that follows and replaces it. */
-    void erased(Entry version);
+    /** Stores the mark, no later than the changes that follow. */
+    void mark(long height);
 
     /** Stores a change. The entry is null if it was dropped. */
     void changed(EntryId id, @Nullable Entry after);

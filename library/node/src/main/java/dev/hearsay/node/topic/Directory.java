@@ -16,7 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.concurrent.atomic.LongAccumulator;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,13 +39,15 @@ public final class Directory {
     private final Supplier<NavigableMap<EntryId, Entry>> entries;
     private final Map<String, Write> unwritten = new LinkedHashMap<>();
     private final LogLimit refusalLines = new LogLimit();
-    private final LongAccumulator latestRead = new LongAccumulator(Math::max, 0);
+    private final LongSupplier poolMillis;
     private boolean retrying;
     private long lastSession;
 
     /** Reads nothing yet. Any thread. */
-    public Directory(NodeLoop loop, Members members, Supplier<NavigableMap<EntryId, Entry>> entries) {
+    public Directory(
+            NodeLoop loop, LongSupplier poolMillis, Members members, Supplier<NavigableMap<EntryId, Entry>> entries) {
         this.loop = loop;
+        this.poolMillis = poolMillis;
         this.members = members;
         this.self = members.self().name();
         this.entries = entries;
@@ -57,7 +59,7 @@ public final class Directory {
         return key.startsWith(PREFIX) ? key.substring(PREFIX.length()) : null;
     }
 
-    /** Returns when a {@link #subscription} began, by its member's wall clock; 0 if the value does not tell. */
+    /** Returns when a {@link #subscription} began, by the pool's time at its member; 0 if the value does not tell. */
     static long startMillis(Bytes subscription) {
         try {
             return Long.parseLong(subscription.text()) >> RANDOM_BITS;
@@ -91,9 +93,7 @@ public final class Directory {
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
     @Nullable Bytes subscription(String member, String topic) {
-        long wallMillis = loop.wallMillis();
-        latestRead.accumulate(wallMillis);
-        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), wallMillis);
+        Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), poolMillis());
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null
                         && live(member)
@@ -104,16 +104,15 @@ public final class Directory {
                 : null;
     }
 
-    /** Returns, once, whether the clock was set back since a subscription was read, which may have looked expired. */
-    boolean wasReadAhead() {
-        return latestRead.get() > loop.wallMillis() && latestRead.getThenReset() > 0;
+    long poolMillis() {
+        return poolMillis.getAsLong();
     }
 
     /** Returns a number that rises with the time of day, and differs between processes. */
     long newSession() {
         loop.turn((node, now, out) -> {
             long random = Prng.mix(node.state().replica()) >>> (Long.SIZE - RANDOM_BITS);
-            lastSession = Math.max(lastSession + 1, (loop.wallMillis() << RANDOM_BITS) | random);
+            lastSession = Math.max(lastSession + 1, (poolMillis() << RANDOM_BITS) | random);
         });
         return lastSession;
     }

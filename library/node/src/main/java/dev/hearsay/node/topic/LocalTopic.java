@@ -98,7 +98,7 @@ final class LocalTopic {
     /** Returns whether the member subscribed before the stream's history ended. The clocks may differ by that history. */
     boolean subscribedDuring(String member, BroadcastTree tree) {
         Bytes subscription = subscribers.get(member);
-        long ended = context.loop().wallMillis() - (tree.quietNanos() - ENDED_HISTORY_NANOS) / 1_000_000;
+        long ended = context.directory().poolMillis() - (tree.quietNanos() - ENDED_HISTORY_NANOS) / 1_000_000;
         return subscription != null && Directory.startMillis(subscription) < ended;
     }
 

@@ -257,9 +257,6 @@ public final class Topics implements Links.Receiver {
 
     private void sweep() {
         sweeping = false;
-        if (context.directory().wasReadAhead()) {
-            topics.forEach((name, topic) -> topic.refresh(context.directory().subscribers(name)));
-        }
         topics.values().forEach(LocalTopic::sweep);
         scheduleSweep();
     }

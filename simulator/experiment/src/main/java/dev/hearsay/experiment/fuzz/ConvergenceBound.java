@@ -15,8 +15,7 @@ import java.util.Map;
 /**
  * Computes what must hold in any scenario: after the last fault, all running members agree on the membership within a
  * time that follows from the configuration, and a while later on shared state. That is promised only if the faults end
- * and the network itself does little harm. The second part also needs clocks that are not far ahead, because nobody
- * accepts the writes of such a clock.
+ * and the network itself does little harm.
  */
 final class ConvergenceBound {
     /** The greatest share of packets that the network may permanently lose, corrupt or delay, each. */
@@ -31,9 +30,6 @@ final class ConvergenceBound {
 
     /** Largest deviation of a clock that may stay, in millionths. */
     private static final double LASTING_PPM = 10_000;
-
-    /** How far all drifts together may put a clock ahead: half of the allowed skew. */
-    private static final double MAX_AHEAD_SECONDS = 30;
 
     /** A provisional duration, until the needed one is known. */
     static final String LONG = "600s";
@@ -104,20 +100,6 @@ final class ConvergenceBound {
         return config.pushPullIntervalNanos() * (doublings + 1);
     }
 
-    /** Returns whether clocks stay close enough that everybody takes everybody's writes. */
-    private static boolean clocksAreClose(Scenario scenario) {
-        double ahead = 0;
-        for (Fault fault : scenario.faults()) {
-            if (fault.action() instanceof Fault.Drift drift) {
-                double seconds = fault.when().ends()
-                        ? fault.when().lasting().toMillis() / 1e3 * fault.when().times()
-                        : scenario.duration().toSeconds();
-                ahead += Math.abs(drift.ppm()) / 1e6 * seconds;
-            }
-        }
-        return ahead <= MAX_AHEAD_SECONDS;
-    }
-
     /** Writes into the file what is promised, and gives it the time for it. */
     static void write(Scenario scenario, Map<String, Object> root) {
         Duration within = agreement(scenario);
@@ -131,10 +113,8 @@ final class ConvergenceBound {
             ScenarioTree.section(ScenarioTree.section(root, "workload"), "state")
                     .put("until", until + "s");
             end = Math.max(end, until) + COMPARISONS * scenario.state().exchangeNanos() / SECOND;
-            if (clocksAreClose(scenario)) {
-                // None at all, if nobody runs any more.
-                expect.put("state-versions", "at most 1");
-            }
+            // None at all, if nobody runs any more.
+            expect.put("state-versions", "at most 1");
         }
         Collection<WorkloadType.Plan> plans =
                 scenario.deployment().map(each -> each.workloads().values()).orElse(List.of());
@@ -145,12 +125,6 @@ final class ConvergenceBound {
                     + plans.stream()
                             .mapToLong(plan -> plan.settlingTime(bandwidth).toSeconds())
                             .sum();
-        }
-        for (Fault fault : scenario.faults()) {
-            // What was stamped by a clock that was ahead may have to wait for its time.
-            end += fault.action() instanceof Fault.SetClock clock
-                    ? clock.by().abs().toSeconds()
-                    : 0;
         }
         root.put("duration", end + "s");
     }

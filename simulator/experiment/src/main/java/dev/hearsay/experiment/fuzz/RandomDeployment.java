@@ -34,7 +34,7 @@ final class RandomDeployment {
         Map<String, Object> cluster = ScenarioTree.section(root, "cluster");
         cluster.put("members", members + "");
         cluster.put("start", "join");
-        boolean stores = dice.chance(75);
+        boolean stores = tempo == Tempo.SECONDS || dice.chance(75);
         if (stores) {
             cluster.put("stores", dice.chance(60) ? "all" : "n0..n" + dice.between(0, members - 1));
         }
@@ -48,7 +48,9 @@ final class RandomDeployment {
         workloads.forEach(workload -> avoided.addAll(workload.avoids()));
         Set<Disturbance.Kind> favored = EnumSet.noneOf(Disturbance.Kind.class);
         workloads.forEach(workload -> favored.addAll(workload.favors()));
-        List<Object> faults = new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
+        List<Object> faults = tempo == Tempo.SECONDS
+                ? DenseFaults.make(dice, members)
+                : new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
         if (!faults.isEmpty()) {
             root.put("faults", faults);
         }
@@ -61,6 +63,9 @@ final class RandomDeployment {
     }
 
     private static Tempo tempo(Dice dice, List<WorkloadType> workloads) {
+        if (workloads.stream().allMatch(WorkloadType::needsDenseFaults)) {
+            return Tempo.SECONDS;
+        }
         if (workloads.stream().allMatch(WorkloadType::runsForDays)) {
             return List.of(Tempo.MINUTES, Tempo.SHORT_MEMORY, Tempo.HOURS, Tempo.DAYS)
                     .get(dice.weighted(30, 20, 3, 47));

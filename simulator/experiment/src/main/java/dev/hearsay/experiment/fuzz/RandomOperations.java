@@ -172,7 +172,7 @@ final class RandomOperations {
         lasting += every * (times - 1);
     }
 
-    private static Map<String, Object> keys(Object... pairs) {
+    static Map<String, Object> keys(Object... pairs) {
         Map<String, Object> map = new LinkedHashMap<>();
         for (int i = 0; i < pairs.length; i += 2) {
             map.put((String) pairs[i], pairs[i + 1]);
@@ -195,7 +195,7 @@ final class RandomOperations {
         return range(namedFrom, namedTo);
     }
 
-    private static String range(int from, int to) {
+    static String range(int from, int to) {
         return to - from == 1 ? "n" + from : "n" + from + "..n" + (to - 1);
     }
 
@@ -280,7 +280,7 @@ final class RandomOperations {
     /** One machine has the wrong time, or all that share a time server, perhaps from one boot to the next. A store may be copied meanwhile. */
     private void setClock() {
         String who = named(dice.chance(70) ? 1 : dice.between(1, members));
-        add("set-clock", keys("who", who, "by", sign() + dice.spread(1, 3_600) + "s"));
+        add("set-clock", keys("who", who, "by", sign() + dice.spread(1, 100_000) + "s"));
         if (!avoided.contains(Kind.START) && dice.chance(40)) {
             reboot(who, at);
             reboot(who, at + lasting);

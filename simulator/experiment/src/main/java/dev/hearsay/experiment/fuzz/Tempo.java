@@ -10,6 +10,8 @@ import java.util.Map;
  * two cheap forms: with short memories, or with slow timers.
  */
 enum Tempo {
+    /** Members meet again within seconds, and in some runs they drop tombstones within a minute. */
+    SECONDS(Duration.ofSeconds(90)),
     /** Default settings, and faults of up to minutes. */
     MINUTES(Duration.ofMinutes(3)),
     /** Default timers, but deletions and failed members are forgotten within minutes. */
@@ -31,7 +33,15 @@ enum Tempo {
     /** Returns the scenario's {@code config} section. */
     Map<String, Object> config(Dice dice) {
         Map<String, Object> config = new LinkedHashMap<>();
-        if (this == SHORT_MEMORY) {
+        if (this == SECONDS) {
+            config.put("pushPullInterval", "5s");
+            config.put("reconnectInterval", "5s");
+            config.put("flapThreshold", "0");
+            if (dice.chance(40)) {
+                config.put("reapFailedAfter", "3s");
+                config.put("state", RandomOperations.keys("grace", "3s", "skew", "2s"));
+            }
+        } else if (this == SHORT_MEMORY) {
             String memory = dice.spread(2, 20) * 60 + "s";
             config.put("reapFailedAfter", memory);
             config.put("reapLeftAfter", memory);

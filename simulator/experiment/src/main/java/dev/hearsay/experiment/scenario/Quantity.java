@@ -32,9 +32,8 @@ record Quantity<T>(String rule, Function<String, T> reader) {
 
     static final Quantity<Duration> SOME_TIME = DURATION.where("must be above 0", time -> !time.isZero());
 
-    static final Quantity<Duration> OFFSET = new Quantity<>(
-            "must be a duration with or without a minus, such as 2m or -1h",
-            text -> text.startsWith("-") ? duration(text.substring(1)).negated() : duration(text));
+    static final Quantity<Duration> OFFSET =
+            new Quantity<>("must be a duration with or without a minus, such as 2m or -1h", Quantity::offset);
     static final Quantity<Double> SHARE_OF =
             new Quantity<>("must be a share, 0 % to 100 %, or 0 to 1", Quantity::share);
 
@@ -122,6 +121,14 @@ record Quantity<T>(String rule, Function<String, T> reader) {
             throw new IllegalArgumentException("must be at most 365d");
         }
         return duration;
+    }
+
+    /** A clock may be wrong by decades, which is longer than any run. */
+    private static Duration offset(String text) {
+        boolean behind = text.startsWith("-");
+        Duration error = Durations.read(text.substring(behind ? 1 : 0))
+                .orElseThrow(() -> new IllegalArgumentException(OFFSET.rule));
+        return behind ? error.negated() : error;
     }
 
     private static double share(String text) {

@@ -193,9 +193,8 @@ public final class CacheWorkload implements WorkloadType {
         }
 
         private void check(Instance reader, Change change, String when) {
-            if (isReader(reader)
-                    && clocksWithinLease(reader, change.writer())
-                    && rows(reader).getIfPresent(change.row()) != null) {
+            if (isReader(reader) && rows(reader).getIfPresent(change.row()) != null) {
+
                 throw stage.violation(
                         reader,
                         "a cache returns an old value " + when + "\n"
@@ -227,9 +226,7 @@ public final class CacheWorkload implements WorkloadType {
                 for (Instance writer : stage.instances()) {
                     Pair pair = new Pair(reader.id(), writer.id());
                     Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));
-                    if (!clocksWithinLease(reader, writer)) {
-                        known = new Contact(now, NEVER);
-                    } else if (!calm || !lists(reader, writer) || !lists(writer, reader)) {
+                    if (!calm || !lists(reader, writer) || !lists(writer, reader)) {
                         known = new Contact(now, known.proven());
                     } else if (now.minus(known.since()).compareTo(CONTACT) >= 0) {
                         known = new Contact(known.since(), now);
@@ -243,14 +240,6 @@ public final class CacheWorkload implements WorkloadType {
         private boolean inContact(Instance reader, Instance writer) {
             Contact contact = contacts.get(new Pair(reader.id(), writer.id()));
             return contact != null && stage.now().minus(contact.proven()).compareTo(GIVE_UP_AFTER.minus(CONTACT)) < 0;
-        }
-
-        /** A heartbeat from a clock that is a whole lease behind has expired when it arrives. */
-        private boolean clocksWithinLease(Instance one, Instance other) {
-            return Duration.between(one.clock().instant(), other.clock().instant())
-                            .abs()
-                            .toNanos()
-                    < stage.stateConfig().leaseNanos() / 2;
         }
 
         private List<Instance> witnesses(Instance writer) {

@@ -86,7 +86,7 @@ abstract class DataCell {
 
         @Override
         boolean mayReplace(DataOperation operation, DataOperation write, long clockError) {
-            return !write.observed.contains(operation) && operation.at + clockError + RESOLUTION_MILLIS >= write.at;
+            return !write.past.get(operation.number) && operation.at + clockError + RESOLUTION_MILLIS >= write.at;
         }
     }
 
@@ -113,7 +113,7 @@ abstract class DataCell {
 
         @Override
         boolean mayReplace(DataOperation operation, DataOperation write, long clockError) {
-            return operation.at + clockError >= write.at;
+            return operation.at >= write.at;
         }
 
         @Override

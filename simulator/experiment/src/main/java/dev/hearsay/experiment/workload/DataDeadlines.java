@@ -121,7 +121,6 @@ final class DataDeadlines {
                 && peers.stream()
                         .allMatch(peer -> peer.phase() == Instance.Phase.RUNNING
                                 && peer.startedAt().compareTo(since) <= 0)
-                && model.clocksAgreed()
                 && !stage.disturbedSince(
                         since.minus(periods(RECOVERY_PERIODS)), each -> OBSTACLES.contains(each.kind()))
                 && !stage.disturbedSince(since, each -> each.kind() == Kind.CRASH);

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.workload;
 import dev.hearsay.sim.InvariantViolation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,8 +23,8 @@ import java.util.stream.Collectors;
  *   <li>In the end all running processes read the same.
  * </ol>
  *
- * The first and the last together say that whatever a surviving copy has held ends up everywhere. While clocks are further apart
- * than the skew allows, members may hold entries back, so losses then count only at the end.
+ * The first and the last together say that whatever a surviving copy has held ends up everywhere. Wrong clocks excuse only the choice
+ * between concurrent writes, the moment of an expiry, and the age at which a tombstone goes.
  */
 final class DataModel {
     private final Stage stage;
@@ -38,6 +39,16 @@ final class DataModel {
     private static final class Copy {
         final Map<DataCell, Set<DataOperation>> held = new HashMap<>();
         final Set<DataOperation> replaced = new HashSet<>();
+        final Map<DataCell, BitSet> pasts = new HashMap<>();
+
+        BitSet past(DataCell cell) {
+            return pasts.computeIfAbsent(cell, any -> new BitSet());
+        }
+
+        void hasHeld(DataOperation operation) {
+            past(operation.cell).set(operation.number);
+            past(operation.cell).or(operation.past);
+        }
     }
 
     DataModel(Stage stage) {
@@ -65,9 +76,12 @@ final class DataModel {
         clockError = Math.max(clockError, 2 * Math.abs(process.clock().millis() - epoch - now()));
     }
 
-    /** Returns whether clocks have always been close enough for members to accept each other's writes. */
-    boolean clocksAgreed() {
-        return clockError < Duration.ofNanos(stage.stateConfig().skewNanos()).toMillis();
+    /** Records an operation that a process is about to call. */
+    DataOperation begin(Instance process, DataCell cell, boolean deletes, long ttl) {
+        DataOperation operation = new DataOperation(cell, deletes, now(), ttl, observe(process, cell));
+        operation.past.or(copy(process).past(cell));
+        cell.history.add(operation);
+        return operation;
     }
 
     /** An operation has completed, so its process must read its effect. */
@@ -75,6 +89,7 @@ final class DataModel {
         operation.acknowledged = true;
         Copy copy = copy(process);
         Set<DataOperation> held = copy.held.computeIfAbsent(operation.cell, cell -> new LinkedHashSet<>());
+        copy.hasHeld(operation);
         held.removeAll(operation.observed);
         copy.replaced.addAll(operation.observed);
         if (!operation.deletes) {
@@ -86,10 +101,7 @@ final class DataModel {
     /** Reads a cell, compares it with what the copy held, and returns the writes that it shows. */
     Set<DataOperation> observe(Instance process, DataCell cell) {
         checkClock(process);
-        return observe(process, cell, clocksAgreed());
-    }
 
-    private Set<DataOperation> observe(Instance process, DataCell cell, boolean strictly) {
         Copy copy = copy(process);
         Set<DataOperation> shown = read(process, cell);
         Set<DataOperation> held = copy.held.computeIfAbsent(cell, any -> new LinkedHashSet<>());
@@ -106,15 +118,17 @@ final class DataModel {
                 held.remove(write);
             } else if (mayBeReplaced(write, shown)) {
                 held.remove(write);
-                // With wrong clocks it may only be held back.
-                if (clocksAgreed()) {
-                    copy.replaced.add(write);
+                copy.replaced.add(write);
+                List<DataOperation> possible = replacements(write);
+                if (possible.size() == 1) {
+                    copy.hasHeld(possible.get(0));
                 }
-            } else if (strictly) {
+            } else {
                 throw violation(process, "an acknowledged write is lost", write);
             }
         }
         held.addAll(shown);
+        shown.forEach(copy::hasHeld);
         return shown;
     }
 
@@ -145,8 +159,12 @@ final class DataModel {
 
     /** Whether an operation is so recent that what it has replaced must stay away. */
     private boolean isRemembered(DataOperation operation) {
-        return now() - operation.at + clockError
-                <= Duration.ofNanos(stage.config().reapFailedAfterNanos()).toMillis();
+        // No tombstone goes before a process has run for the grace, and overwriting a key needs none.
+        return stage.now().toNanos() < stage.stateConfig().graceNanos()
+                || (operation.cell instanceof DataCell.MapKey && !operation.deletes && operation.ttl == 0)
+                || now() - operation.at + clockError
+                        <= Duration.ofNanos(stage.config().reapFailedAfterNanos())
+                                .toMillis();
     }
 
     private boolean mayHaveExpired(DataOperation write) {
@@ -187,9 +205,8 @@ final class DataModel {
         List<Instance> running = stage.instances();
         running.forEach(this::checkClock);
         for (DataCell cell : cells) {
-            List<Set<DataOperation>> shown = running.stream()
-                    .map(process -> observe(process, cell, true))
-                    .toList();
+            List<Set<DataOperation>> shown =
+                    running.stream().map(process -> observe(process, cell)).toList();
             for (int i = 0; i < running.size(); i++) {
                 for (Set<DataOperation> elsewhere : shown) {
                     for (DataOperation write : elsewhere) {

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import java.util.BitSet;
 import java.util.Set;
 
 /** One write or deletion of the shared-data workload. Times are true virtual milliseconds. */
@@ -19,6 +20,9 @@ final class DataOperation {
 
     /** The writes that its process read in the cell just before. */
     final Set<DataOperation> observed;
+
+    /** The numbers of the operations that its process's copy had ever held in the cell, and of their own pasts. */
+    final BitSet past = new BitSet();
 
     boolean acknowledged;
 

@@ -257,7 +257,7 @@ final class PartitionsRun implements WorkloadRun {
                 .anyMatch(other -> other.instance.startedAt().compareTo(known) <= 0
                         && (other.stoppingAt == null || other.stoppingAt.compareTo(until) > 0)
                         && (other.endedAt == null || other.endedAt.compareTo(until) > 0));
-        return !heir || catalogsMayDiffer() || (timedOut(by) && (hindered || misconfigured() || slow()));
+        return !heir || (timedOut(by) && (hindered || misconfigured() || slow()));
     }
 
     private boolean timedOut(Worker worker) {
@@ -265,11 +265,6 @@ final class PartitionsRun implements WorkloadRun {
         // Its clock may run fast.
         return worker.stoppingAt != null
                 && until.minus(worker.stoppingAt).plus(WATCH).compareTo(LEAVE_TIMEOUT) >= 0;
-    }
-
-    /** Members hold back the facts of one whose clock is ahead of theirs, until their own clocks get there. */
-    private boolean catalogsMayDiffer() {
-        return settings.service() && stage.disturbedSince(Duration.ZERO, each -> each.kind() == Kind.CLOCK);
     }
 
     /** A starting member waits for a seed whose machine is off or was replaced, until its join times out. */
@@ -335,7 +330,6 @@ final class PartitionsRun implements WorkloadRun {
         boolean excused = sender.phase() != Phase.RUNNING
                 || misconfigured()
                 || slow()
-                || catalogsMayDiffer()
                 || seedMayBeSilent(sent.minus(TIMEOUT).minus(NEWS))
                 || lastShortage.compareTo(sent) >= 0
                 || disturbedSince(before)
@@ -354,12 +348,7 @@ final class PartitionsRun implements WorkloadRun {
 
     private void watch() {
         List<Worker> up = up();
-        separations.watch(catalogsMayDiffer()
-                && up.stream()
-                                .map(each -> each.partitions.map().version())
-                                .distinct()
-                                .count()
-                        > 1);
+        separations.watch();
         if (running().isEmpty()) {
             lastShortage = stage.now();
         }
@@ -423,9 +412,7 @@ final class PartitionsRun implements WorkloadRun {
     }
 
     private void checkSettled() {
-        if (catalogsMayDiffer()) {
-            return;
-        }
+
         List<String> owners = stage.instances().stream()
                 .filter(each -> !isBystander(each) || misconfigured())
                 .map(Instance::name)

@@ -70,12 +70,8 @@ final class Separations {
         }
     }
 
-    /**
-     * Call it several times a second.
-     *
-     * @param catalogsDiffer whether a wrong clock keeps the maps apart. That prolongs a split, but begins none
-     */
-    void watch(boolean catalogsDiffer) {
+    /** Call it several times a second. */
+    void watch() {
         Duration now = stage.now();
         boolean fault = stage.disturbedSince(now, this::separates);
         if (fault) {
@@ -86,8 +82,8 @@ final class Separations {
         boolean hindersJoin = fault
                 && stage.instances().stream()
                         .anyMatch(each -> now.minus(each.startedAt()).compareTo(RECOVERY) < 0);
-        boolean lasts = splitSince(now)
-                && (fault || catalogsDiffer || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
+        boolean lasts =
+                splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
         if (begins || hindersJoin || joinIsStuckInQueue() || lasts) {
             Duration until = now.plus(RECONCILING).plus(fault && linkMayBeDead() ? DEAD_LINK : Duration.ZERO);
             splitUntil = splitSince(until) ? splitUntil : until;

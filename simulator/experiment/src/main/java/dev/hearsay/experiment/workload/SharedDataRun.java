@@ -4,27 +4,19 @@ import static dev.hearsay.experiment.workload.SharedDataWorkload.BURSTS;
 import static dev.hearsay.experiment.workload.SharedDataWorkload.BURST_BYTES;
 import static dev.hearsay.experiment.workload.SharedDataWorkload.LARGE_BYTES;
 
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.MemberEvent;
-import dev.hearsay.api.State;
-import dev.hearsay.api.StateType;
-import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.DataCell.CounterShare;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The application of the shared-data workload. It shows the model every change that a process is told of. */
+/** The application of the shared-data workload. */
 final class SharedDataRun implements WorkloadRun {
     /** What an entry takes on the wire beside its value, generously. */
     private static final int OVERHEAD_BYTES = 100;
@@ -39,20 +31,16 @@ final class SharedDataRun implements WorkloadRun {
     private final Dice dice;
     private final DataModel model;
     private final DataDeadlines deadlines;
-    private final List<DataCell> cells = new ArrayList<>();
+    private final DataClient client;
+    private final List<DataCell> cells;
     private final List<DataCell> changeable = new ArrayList<>();
-    private final Map<Place, List<DataCell>> byPlace = new HashMap<>();
     private final List<Writer> writers = new ArrayList<>();
     private final List<DataOperation> firstWrites = new ArrayList<>();
     private long stateBytes;
     private int bursts;
 
-    /** What a watcher is told of a change. */
-    private record Place(StateType type, String collection, String key) {}
-
     /** What is kept about one process. */
     private static final class Writer {
-        final List<DataOperation> operations = new ArrayList<>();
 
         @Nullable DataCell counter;
 
@@ -66,6 +54,8 @@ final class SharedDataRun implements WorkloadRun {
         this.dice = stage.dice();
         this.model = new DataModel(stage);
         this.deadlines = new DataDeadlines(stage, model);
+        this.client = new DataClient(stage, model);
+        this.cells = client.cells();
         schedule();
     }
 
@@ -79,22 +69,13 @@ final class SharedDataRun implements WorkloadRun {
                     : dice.pick(faults).toMillis() + dice.pick(-1, 1) * dice.spread(1, until);
             stage.after(Duration.ofMillis(Math.floorMod(at, until + 1)), () -> stage.atAnyActive(this::act));
         }
-        // A clock stamps facts too, whether or not the workload writes while it is wrong.
-        faults.forEach(
-                at -> stage.after(at.plusNanos(1), () -> stage.instances().forEach(model::checkClock)));
     }
 
     @Override
     public void started(Instance process) {
         Writer writer = new Writer();
         writers.add(writer);
-        model.started(process);
-        observeAll(process);
-        process.cluster().state().watch(change -> {
-            String key = new String(change.key().toArray(), StandardCharsets.UTF_8);
-            byPlace.getOrDefault(new Place(change.type(), change.collection(), key), List.of())
-                    .forEach(cell -> model.observe(process, cell));
-        });
+        client.started(process);
         deadlines.started(process, firstWrites, stateBytes);
         if (process.id() == 0) {
             fill(process, "large", LARGE_BYTES, settings.large());
@@ -102,7 +83,7 @@ final class SharedDataRun implements WorkloadRun {
         }
         if (stage.working() && settings.writes() > 0) {
             act(process);
-            List<DataOperation> alone = List.copyOf(writer.operations);
+            List<DataOperation> alone = List.copyOf(client.operations(process));
             process.cluster().listen(event -> {
                 if (event.kind() == MemberEvent.Kind.JOINED && !writer.joined) {
                     writer.joined = true;
@@ -117,7 +98,7 @@ final class SharedDataRun implements WorkloadRun {
         int count = Math.min(left, LARGE_BYTES / bytes);
         for (int i = 0; i < count; i++) {
             DataCell cell = add(new DataCell.MapKey(map, "k" + cells.size(), bytes), bytes);
-            Future<?> unused = perform(process, cell, false, 0);
+            Future<?> unused = client.perform(process, cell, false, 0);
             firstWrites.addAll(cell.history);
         }
         if (count > 0) {
@@ -133,18 +114,17 @@ final class SharedDataRun implements WorkloadRun {
             bursts++;
             for (int i = 0; i < settings.burst(); i++) {
                 DataCell cell = add(new DataCell.MapKey("burst", "k" + cells.size(), BURST_BYTES), BURST_BYTES);
-                results.add(perform(process, cell, false, 0));
+                results.add(client.perform(process, cell, false, 0));
             }
         }
         Writer writer = writers.get(process.id());
-        writer.onLeft = deadlines.leaving(process, writer.operations, stateBytes);
+        writer.onLeft = deadlines.leaving(process, client.operations(process), stateBytes);
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
     public void ended(Instance process) {
-        observeAll(process);
-        writers.get(process.id()).operations.forEach(operation -> operation.cell.busy = false);
+        client.ended(process);
         if (process.phase() == Instance.Phase.LEFT) {
             writers.get(process.id()).onLeft.run();
         }
@@ -153,10 +133,6 @@ final class SharedDataRun implements WorkloadRun {
     @Override
     public void verify() {
         model.verify(cells);
-    }
-
-    private void observeAll(Instance process) {
-        cells.forEach(cell -> model.observe(process, cell));
     }
 
     /** Does one random operation. */
@@ -178,7 +154,7 @@ final class SharedDataRun implements WorkloadRun {
         boolean counts = cell instanceof CounterShare;
         if (!cell.busy && !(counts && cell.history.size() == CounterShare.MAX_ADDITIONS)) {
             boolean deletes = !counts && !model.observe(process, cell).isEmpty() && dice.chance(60);
-            var unused = perform(process, cell, deletes, deletes ? 0 : ttl);
+            var unused = client.perform(process, cell, deletes, deletes ? 0 : ttl);
         }
     }
 
@@ -199,40 +175,8 @@ final class SharedDataRun implements WorkloadRun {
     }
 
     private DataCell add(DataCell cell, int bytes) {
-        cells.add(cell);
-        byPlace.computeIfAbsent(new Place(cell.type, cell.collection, cell.key), place -> new ArrayList<>())
-                .add(cell);
+        client.add(cell);
         stateBytes += bytes + OVERHEAD_BYTES;
         return cell;
-    }
-
-    /** Returns a future that completes with the operation, whatever its result. */
-    private CompletableFuture<?> perform(Instance process, DataCell cell, boolean deletes, long ttl) {
-        Set<DataOperation> observed = model.observe(process, cell);
-        DataOperation operation = new DataOperation(cell, deletes, stage.now().toMillis(), ttl, observed);
-        cell.history.add(operation);
-        cell.busy = true;
-        writers.get(process.id()).operations.add(operation);
-        // A pause may begin between the call and the node's turn.
-        process.scheduler().execute(() -> operation.at = stage.now().toMillis());
-        State state = process.cluster().state();
-        CompletableFuture<?> result =
-                deletes ? cell.delete(state) : cell.write(state, operation.number, Duration.ofMillis(ttl));
-        // On the scheduler, because a future would swallow what the model throws.
-        return result.handle((done, failure) -> {
-            process.scheduler().execute(() -> completed(process, operation, failure));
-            return null;
-        });
-    }
-
-    private void completed(Instance process, DataOperation operation, @Nullable Throwable failure) {
-        operation.cell.busy = false;
-        if (failure == null) {
-            model.acknowledged(process, operation);
-        } else if (failure instanceof StateOverrun) {
-            operation.cell.history.remove(operation);
-        } else if (!(failure instanceof ClockAhead)) {
-            throw model.violation(process, "a write has failed: " + failure, operation);
-        }
     }
 }

@@ -40,6 +40,11 @@ public interface WorkloadType {
         return false;
     }
 
+    /** Returns whether its fuzzed scenarios should consist of wrong clocks, crashes, splits and restores, seconds apart. */
+    default boolean needsDenseFaults() {
+        return false;
+    }
+
     /** A workload with its settings. Immutable. */
     @FunctionalInterface
     interface Plan {

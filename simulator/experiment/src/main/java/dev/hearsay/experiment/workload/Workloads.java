@@ -13,7 +13,8 @@ public final class Workloads {
             new ServicesWorkload(),
             new PartitionsWorkload(),
             new CacheWorkload(),
-            new LeasesWorkload());
+            new LeasesWorkload(),
+            new DenseWritesWorkload());
 
     private Workloads() {}
 }

@@ -2,7 +2,6 @@ package dev.hearsay.sim.cluster;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.Origins;
 import dev.hearsay.node.state.StateStore;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class VirtualStore implements StateStore {
     private static final long SAVE_STAMP_NANOS = 30_000_000_000L;
 
     private final Map<EntryId, Entry> entries = new TreeMap<>();
-    private final Origins origins = new Origins();
+    private long mark;
     private Set<Long> writers;
     private long savedStamp;
     private long stamp;
@@ -35,7 +34,7 @@ final class VirtualStore implements StateStore {
         content.entries.forEach(entry -> entries.put(entry.id(), entry));
         writers = content.writers;
         savedStamp = content.synced;
-        content.origins.forEach(origins::note);
+        mark = content.mark;
     }
 
     /** Gives the store to a process that is starting. */
@@ -47,7 +46,7 @@ final class VirtualStore implements StateStore {
     }
 
     StoreCopy copy() {
-        return new StoreCopy(List.copyOf(entries.values()), writers, savedStamp, origins());
+        return new StoreCopy(List.copyOf(entries.values()), writers, savedStamp, mark);
     }
 
     @Override
@@ -66,13 +65,13 @@ final class VirtualStore implements StateStore {
     }
 
     @Override
-    public Map<Long, Long> origins() {
-        return origins.latest();
+    public long mark() {
+        return mark;
     }
 
     @Override
-    public void erased(Entry version) {
-        origins.note(version);
+    public void mark(long height) {
+        mark = height;
     }
 
     @Override

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestType;
@@ -18,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 
 /** What the fixture does to disks, clocks, executors and connections. */
@@ -84,11 +82,7 @@ class MachineFaultsTest {
         SimulatedClusters clusters = SimulatedClusters.of(3).seeds(0).start();
         clusters.run(MINUTE).setClock(0, Duration.ofHours(1)).run(MINUTE);
         assertEquals(3_600_000, clusters.clock(0).millis() - clusters.clock(1).millis());
-        CompletableFuture<Void> put = map(clusters, 0).put("k", "v");
-        assertTrue(
-                assertThrows(CompletionException.class, () -> clusters.await(put, SECOND))
-                                .getCause()
-                        instanceof ClockAhead);
+        assertEquals(3_600_000, clockOffset(clusters), 1000);
     }
 
     @Test
@@ -102,6 +96,7 @@ class MachineFaultsTest {
         for (int i = 0; i < 20; i++) {
             clusters.await(map(clusters, 0).put("k", "v" + i), SECOND);
             clusters.run(Duration.ofMillis(5));
+            assertEquals(0, clockOffset(clusters));
         }
     }
 
@@ -155,5 +150,9 @@ class MachineFaultsTest {
         clusters.await(map(clusters, 0).put("k", value), SECOND);
         Duration took = clusters.await(() -> map(clusters, 1).all().equals(Map.of("k", value)), MINUTE.multipliedBy(2));
         assertTrue(took.toSeconds() >= 15, took::toString);
+    }
+
+    private static double clockOffset(SimulatedClusters clusters) {
+        return Double.parseDouble(clusters.cluster(0).state().stats().get("clock_offset_ms"));
     }
 }

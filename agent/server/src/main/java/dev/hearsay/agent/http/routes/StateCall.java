@@ -8,7 +8,6 @@ import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.agent.service.ServicesUnavailable;
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
@@ -265,8 +264,7 @@ final class StateCall {
             return new Problem(503, "unavailable", message);
         } else if (cause instanceof NoSuchElementException) {
             return new Problem(404, "not_found", message);
-        } else if (cause instanceof ClockAhead) {
-            return new Problem(500, "clock_ahead", message);
+
         } else if (cause instanceof IOException) {
             return new Problem(
                     500,

@@ -9,7 +9,6 @@ import dev.hearsay.agent.http.FakeState;
 import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.Site.Answer;
 import dev.hearsay.agent.http.server.HttpLimits;
-import dev.hearsay.api.ClockAhead;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.StoreOverrun;
@@ -163,10 +162,6 @@ class StateRefusalsTest {
             assertEquals(
                     "the write has taken place and spreads, but this agent could not keep it in its file: no space left on device",
                     answer.message());
-            state.failure = new ClockAhead(600_000);
-            answer = put(site, "/v1/state/facts/a", "v");
-            refused(answer, 500, "clock_ahead", "");
-            assertTrue(answer.message().contains("it is 600 s ahead"), answer.message());
             state.failure = new StoreOverrun("65536 writes wait for the disk");
             answer = put(site, "/v1/state/facts/a", "v");
             refused(answer, 429, "store_overrun", "");

@@ -1,0 +1,127 @@
+package dev.hearsay.core.state.exchange;
+
+import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.merge.Chunks;
+import dev.hearsay.core.state.table.StateTable;
+import java.util.List;
+import java.util.NavigableMap;
+
+/** Answers the comparisons, fetches and offers of other members. It keeps nothing between their requests. */
+public final class Responder {
+    /** Cells in the first answer, on top of two for each entry by which the counts differ. A guess. */
+    private static final int FIRST_CELLS = 12;
+    /** Counts that differ by more than this lead to a full fetch. A guess. */
+    private static final int BULK = 4096;
+
+    private final ExchangeContext context;
+    private final StateTable table;
+    private final Exchange exchange;
+    private final Handoff handoff;
+
+    public Responder(ExchangeContext context, Exchange exchange, Handoff handoff) {
+        this.context = context;
+        this.table = context.state().table();
+        this.exchange = exchange;
+        this.handoff = handoff;
+    }
+
+    /** Answers a member's summary with this node's own if both are equal, and otherwise with cells. */
+    public void onSummary(Member from, StateFrame.Summary summary, long now, Outbox out) {
+        TokenBucket theirs = context.partners().budget(from, now);
+        if (!theirs.open(now)) {
+            context.state().counters().count(Counter.STATE_WITHHELD);
+        } else if (summary.sum() == table.sum() && summary.count() == table.size()) {
+            theirs.spend(context.sending().packet(from.address(), context.summary(summary.number(), true, now), out));
+        } else {
+            int more = Math.abs(summary.count() - table.size());
+            // A member with more entries would only send what this node is already fetching.
+            boolean busy = exchange.fetchesInChunks() && summary.count() >= table.size();
+            int cells = more > BULK || busy ? 0 : Math.min(packetCells(), FIRST_CELLS + 2 * more);
+            theirs.spend(context.sending().packet(from.address(), cells(summary.number(), cells, now), out));
+            if (more > BULK && summary.count() > table.size()) {
+                exchange.fetchAllFrom(from, summary.count(), now, out);
+            }
+        }
+    }
+
+    /** Returns how many cells fit into a packet of this node. */
+    private int packetCells() {
+        return Math.max(1, Math.min(Comparison.PACKET_CELLS, context.sending().room() / Comparison.CELL_BYTES - 2));
+    }
+
+    private StateFrame.Cells cells(int number, int count, long now) {
+        return new StateFrame.Cells(
+                number,
+                table.size(),
+                context.tombstones().settled(now),
+                table.sketch(count).cells(count));
+    }
+
+    /** Answers a request for more cells that came in a packet. */
+    public void onMoreCells(Member from, StateFrame.MoreCells request, long now, Outbox out) {
+        TokenBucket theirs = context.partners().budget(from, now);
+        if (!theirs.open(now)) {
+            context.state().counters().count(Counter.STATE_WITHHELD);
+            return;
+        }
+        theirs.spend(context.sending()
+                .packet(from.address(), cells(request.number(), Math.min(request.count(), packetCells()), now), out));
+    }
+
+    /** Answers a request about shared state that came over a stream. */
+    public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
+        if (frame instanceof StateFrame.Want want) {
+            List<Entry> found = table.findAll(want.hashes());
+            List<Entry> first = context.merging().soundChunk(found, out);
+            handoff.onFetched(now);
+            reply(stream, first, first.size() < found.size(), want.packed(), now, out);
+        } else if (frame instanceof StateFrame.FetchAll all) {
+            NavigableMap<EntryId, Entry> rest =
+                    all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
+            List<Entry> chunk = context.merging().soundChunk(rest.values(), out);
+            boolean more = !chunk.isEmpty()
+                    && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
+            handoff.onFetched(now);
+            reply(stream, chunk, more, false, now, out);
+        } else if (frame instanceof StateFrame.Offer offer) {
+            onOffer(stream, offer, now, out);
+        } else if (frame instanceof StateFrame.MoreCells more) {
+            context.sending()
+                    .reply(stream, cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now), out);
+        } else {
+            context.state().counters().count(Counter.STATE_STRANGERS);
+        }
+    }
+
+    private void onOffer(long stream, StateFrame.Offer offer, long now, Outbox out) {
+        int refusals = context.merging().refusals();
+        for (Entry entry : offer.entries()) {
+            context.receiver().receive(entry, StateFrame.Pushed.OLD - 1, now, out);
+        }
+        reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
+    }
+
+    private void reply(long stream, List<Entry> entries, boolean more, boolean packed, long now, Outbox out) {
+        int news = entries.stream()
+                .filter(context.spreading()::tells)
+                .mapToInt(context.sending()::bytes)
+                .sum();
+        context.sending()
+                .reply(
+                        stream,
+                        new StateFrame.Chunk(
+                                Chunks.toSend(entries, packed),
+                                more,
+                                table.size(),
+                                context.tombstones().settled(now),
+                                packed),
+                        news,
+                        out);
+    }
+}

@@ -1,0 +1,153 @@
+package dev.hearsay.core.state.merge;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.HybridClock;
+import dev.hearsay.core.state.PnCount;
+import dev.hearsay.core.state.RestorePlan;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Views;
+import dev.hearsay.core.state.Write;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Turns an application's write into entries: the deltas of the shared types. It only advances the clock, and leaves the
+ * table alone.
+ */
+public final class DeltaMutator {
+    /** Keeps the expiry within the range of a stamp. */
+    private static final long MAX_TTL_MILLIS = HybridClock.MAX_MILLIS / 2;
+
+    private final StateContext context;
+    private final Merging merging;
+    private final long now;
+    private final long wallMillis;
+
+    public DeltaMutator(StateContext context, Merging merging, long now) {
+        this.merging = merging;
+        this.context = context;
+        this.now = now;
+        this.wallMillis = context.clock().wallMillis(now);
+    }
+
+    /**
+     * Returns the entries that a write puts into the table; none if it changes nothing.
+     *
+     * @throws IllegalArgumentException above a limit
+     */
+    public List<Entry> entries(Write write) {
+        if (write instanceof Write.MapPut put) {
+            EntryId id = id(StateKind.MAP, put.map(), put.key(), 0);
+            return List.of(value(id, put.value(), put.ttlMillis()));
+        } else if (write instanceof Write.MapRemove remove) {
+            EntryId id = id(StateKind.MAP, remove.map(), remove.key(), 0);
+            Entry known = context.table().find(id);
+            return known == null || !known.holds(wallMillis) ? List.of() : List.of(end(version(id, 0, Bytes.EMPTY)));
+        } else if (write instanceof Write.SetAdd add) {
+            return List.of(value(
+                    id(StateKind.SET, add.set(), add.element(), context.replica()), Bytes.EMPTY, add.ttlMillis()));
+        } else if (write instanceof Write.SetRemove remove) {
+            return deletions(id(StateKind.SET, remove.set(), remove.element(), 0), 0);
+        } else if (write instanceof Write.CounterAdd add) {
+            return List.of(counted(add));
+        } else if (write instanceof Write.RegisterSet set) {
+            EntryId id = id(StateKind.REGISTER, set.register(), Bytes.EMPTY, context.replica());
+            List<Entry> entries = deletions(id, context.replica());
+            entries.add(value(id, set.value(), set.ttlMillis()));
+            return entries;
+        } else if (write instanceof Write.Restore restore) {
+            return restored(RestorePlan.of(context.table().entries(), restore, wallMillis));
+        }
+        return deletions(id(StateKind.REGISTER, ((Write.RegisterClear) write).register(), Bytes.EMPTY, 0), 0);
+    }
+
+    private List<Entry> restored(RestorePlan plan) {
+        List<Entry> entries = new ArrayList<>();
+        for (Entry known : plan.ended()) {
+            entries.add(end(known));
+        }
+        for (Entry saved : plan.written()) {
+            entries.add(version(saved.id(), saved.expires(), saved.value()));
+        }
+        return entries;
+    }
+
+    private Entry counted(Write.CounterAdd add) {
+        EntryId id = id(StateKind.COUNTER, add.counter(), Bytes.EMPTY, context.replica());
+        Entry known = context.table().find(id);
+        PnCount before = PnCount.of(known != null && known.holds(wallMillis) ? known.value() : Bytes.EMPTY);
+        return value(id, before.plus(add.amount()).bytes(), add.ttlMillis());
+    }
+
+    /**
+     * Returns tombstones for all entries under the key of {@code id}, except that of the owner {@code spared} (0 for
+     * none).
+     */
+    private List<Entry> deletions(EntryId id, long spared) {
+        List<Entry> entries = new ArrayList<>();
+        for (Entry known : Views.key(context.table().entries(), id.kind(), id.collection(), id.key())) {
+            if (known.holds(wallMillis) && (spared == 0 || known.id().owner() != spared)) {
+                entries.add(end(known));
+            }
+        }
+        return entries;
+    }
+
+    /** Returns a tombstone for a version. It is dated after that version, unlike those that 0.2 makes up. */
+    public Entry end(Entry known) {
+        long when = Math.max(stamp(), HybridClock.at(latestMillis()));
+        return known.deletedAt(Math.max(when, known.stamp() + 1), context.replica());
+    }
+
+    private long stamp() {
+        return context.clock().next(now);
+    }
+
+    /** See {@link HybridClock#latestMillis}. */
+    long latestMillis() {
+        return context.clock().latestMillis(now);
+    }
+
+    /** Returns a new version written by this node, after checking its size and time to live. */
+    Entry value(EntryId id, Bytes value, long ttlMillis) {
+        int most = context.config().maxValueBytes();
+        if (value.length() > most) {
+            throw new IllegalArgumentException("value has " + value.length() + " bytes: must be at most " + most
+                    + " (maxValueBytes of the shared state)");
+        }
+        if (ttlMillis < 0 || ttlMillis > MAX_TTL_MILLIS) {
+            throw new IllegalArgumentException(
+                    "time to live of " + ttlMillis + " ms: must be 0, for none, to " + MAX_TTL_MILLIS);
+        }
+        long from = id.kind() == StateKind.FACT ? latestMillis() : wallMillis;
+        return version(id, ttlMillis == 0 ? 0 : from + ttlMillis, value);
+    }
+
+    private Entry version(EntryId id, long expires, Bytes value) {
+        return merging.rank(Entry.of(id, stamp(), context.replica(), expires, value));
+    }
+
+    /** Returns an id, after checking its name and key. */
+    static EntryId id(int kind, String collection, Bytes key, long owner) {
+        byte[] utf8 = collection.getBytes(StandardCharsets.UTF_8);
+        int bytes = utf8.length;
+        // UTF-8 cannot encode half a surrogate pair, so other members would receive a name that does not match the
+        // hash.
+        if (!new String(utf8, StandardCharsets.UTF_8).equals(collection)) {
+            throw new IllegalArgumentException(
+                    "name of a " + StateKind.text(kind) + " has half a surrogate pair, which UTF-8 cannot encode");
+        }
+        if (bytes == 0 || bytes > EntryId.MAX_COLLECTION_BYTES || collection.indexOf('\0') >= 0) {
+            throw new IllegalArgumentException("name of a " + StateKind.text(kind) + " has " + bytes
+                    + " bytes: must be 1 to " + EntryId.MAX_COLLECTION_BYTES + " of UTF-8, none of them zero");
+        }
+        if (key.length() > EntryId.MAX_KEY_BYTES) {
+            throw new IllegalArgumentException((kind == StateKind.SET ? "element" : "key") + " has " + key.length()
+                    + " bytes: must be at most " + EntryId.MAX_KEY_BYTES);
+        }
+        return new EntryId(kind, collection, key, owner);
+    }
+}

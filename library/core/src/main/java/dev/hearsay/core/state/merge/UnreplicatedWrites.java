@@ -1,0 +1,78 @@
+package dev.hearsay.core.state.merge;
+
+import dev.hearsay.core.state.Entry;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** This node's own writes that it has not seen at another member. It offers them at a join and before a leave. */
+public final class UnreplicatedWrites {
+    private static final Comparator<Entry> BY_TIME =
+            Comparator.comparingLong(Entry::time).thenComparingLong(Entry::hash);
+
+    /** A node that was alone may have written the whole state, so a confirmation visits only the writes that stay. */
+    private NavigableSet<Entry> entries = new TreeSet<>(BY_TIME);
+    /** A bit for each writer that was ever here. Most entries are other members', and need no search. */
+    private long writers;
+    /** The least time among the writes since the checkpoint. It need not be that of the first, as the clock may fall. */
+    private long leastSinceCheckpoint;
+
+    /** Adds a write of this process, or of an earlier one. */
+    public void add(Entry write) {
+        writers |= bit(write);
+        leastSinceCheckpoint = Math.min(leastSinceCheckpoint, write.time());
+        entries.add(write);
+    }
+
+    private static long bit(Entry entry) {
+        return Long.rotateLeft(1, (int) (entry.writer() >>> Integer.SIZE));
+    }
+
+    /** Removes a write that was replaced, or that another member has confirmed. */
+    public void remove(@Nullable Entry write) {
+        if (write != null && (writers & bit(write)) != 0) {
+            entries.remove(write);
+        }
+    }
+
+    /** Returns a view of the writes, the oldest first. */
+    public NavigableSet<Entry> entries() {
+        return entries;
+    }
+
+    public int size() {
+        return entries.size();
+    }
+
+    /** Removes all writes except those that another member lacks. */
+    public void confirmExcept(List<Entry> lacking) {
+        NavigableSet<Entry> kept = new TreeSet<>(BY_TIME);
+        lacking.stream().filter(entries::contains).forEach(kept::add);
+        entries = kept;
+    }
+
+    /** Notes that this node sends a summary of its state. */
+    public void checkpoint() {
+        leastSinceCheckpoint = Long.MAX_VALUE;
+    }
+
+    /** Removes the writes from before the last checkpoint, at which another member had the same state. */
+    public void confirmCheckpoint() {
+        List<Entry> later = new ArrayList<>();
+        for (Entry entry : entries.descendingSet()) {
+            if (entry.time() < leastSinceCheckpoint) {
+                break;
+            }
+            later.add(entry);
+        }
+        confirmExcept(later);
+    }
+
+    /** Returns the stamp up to which others have this node's writes, but at most {@code stamp}. */
+    public long shared(long stamp) {
+        return entries.isEmpty() ? stamp : Math.min(stamp, entries.first().time() - 1);
+    }
+}

@@ -1,0 +1,129 @@
+package dev.hearsay.core.state.spread;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Config;
+import dev.hearsay.core.Counters;
+import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.Message;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Sizes;
+import dev.hearsay.core.StreamMessage;
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.NodeContext;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateFrame;
+import java.util.List;
+
+/** Sends all of this node's messages about shared state, counts their bytes and charges them to the node's budget. */
+public final class Sending {
+    /** Bytes of a hash in a message. */
+    static final int HASH = Long.BYTES;
+
+    /** Marks the numbers of streams that this node opens for shared state. */
+    private static final long STREAMS = 1L << 35;
+
+    /** The most bytes that a message spends on the lengths of its lists and on hops. */
+    private static final int FRAMING_BYTES = 16;
+
+    private final Config config;
+    private final Sizes sizes;
+    private final Counters counters;
+    private final TokenBucket budget;
+    private long lastStream;
+
+    public Sending(NodeContext node, long bytesPerSecond) {
+        this.config = node.config();
+        this.sizes = node.sizes();
+        this.counters = node.counters();
+        this.budget = new TokenBucket(bytesPerSecond);
+    }
+
+    TokenBucket budget() {
+        return budget;
+    }
+
+    PacketFiller filler() {
+        return new PacketFiller(room(), room(config.packetBytes()));
+    }
+
+    /** Returns how many bytes of entries and hashes go into a packet that holds several. */
+    public int room() {
+        return room(config.filledBytes());
+    }
+
+    private int room(int packetBytes) {
+        return packetBytes
+                - sizes.packetOverhead()
+                - sizes.of(new Message.State(StateFrame.News.NOTHING))
+                - FRAMING_BYTES;
+    }
+
+    /** Returns an entry's size in a message. */
+    public int bytes(Entry entry) {
+        return sizes.entry(entry) + 1;
+    }
+
+    /** Sends one packet, and returns its size. */
+    public int packet(Address to, StateFrame frame, Outbox out) {
+        Message.State message = new Message.State(frame);
+        int bytes = sizes.packet(message);
+        pay(bytes);
+        out.send(to, message);
+        return bytes;
+    }
+
+    /** Sends the same packet to several members as one message, so that the driver encodes it once. */
+    public void packet(List<Member> to, StateFrame frame, Outbox out) {
+        Message.State message = new Message.State(frame);
+        pay((long) sizes.packet(message) * to.size());
+        for (Member member : to) {
+            out.send(member.address(), message);
+        }
+    }
+
+    /** Sends a request over a new stream, and returns the stream's number. */
+    public long request(Address to, StateFrame frame, Outbox out) {
+        long stream = STREAMS | ++lastStream;
+        StreamMessage.StateExchange request = new StreamMessage.StateExchange(frame);
+        payStream((int) sizes.of(request));
+        out.open(stream, to, request);
+        return stream;
+    }
+
+    /** Answers a request. */
+    public void reply(long stream, StateFrame frame, Outbox out) {
+        reply(stream, frame, 0, out);
+    }
+
+    /**
+     * Answers with a frame that holds {@code newsBytes} of news. Those are charged as in packets, so the rate also
+     * slows a writer of large values.
+     */
+    public void reply(long stream, StateFrame frame, int newsBytes, Outbox out) {
+        StreamMessage.StateExchange reply = new StreamMessage.StateExchange(frame);
+        int bytes = (int) sizes.of(reply);
+        int news = Math.min(bytes, newsBytes);
+        pay(news);
+        payStream(bytes - news);
+        out.reply(stream, reply);
+    }
+
+    public boolean owns(long stream) {
+        return (stream & STREAMS) != 0;
+    }
+
+    /**
+     * Charges a stream's bytes without going into debt. TCP paces the stream, and a debt would hold back this node's
+     * news long after a newcomer has fetched the state.
+     */
+    private void payStream(int bytes) {
+        budget.drain(bytes);
+        counters.add(Counter.STATE_BYTES_SENT, bytes);
+    }
+
+    private void pay(long bytes) {
+        budget.spend((int) bytes);
+        counters.add(Counter.STATE_BYTES_SENT, (int) bytes);
+    }
+}

@@ -1,0 +1,380 @@
+package dev.hearsay.core.state.spread;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Counters;
+import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.Hashes;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateConfig.Mode;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.core.state.merge.StateContext;
+import dev.hearsay.core.state.spread.HotQueue.HotEntry;
+import dev.hearsay.core.state.table.StateTable;
+import java.util.List;
+
+/**
+ * Spreads new entries to random members. A young entry is pushed whole. Later only its hash is announced, and a member
+ * that lacks it asks for it. So each member gets about one copy of the payload (push, then pull: Mercier, Hayez, Matos
+ * 2017).
+ *
+ * <p>Nothing is sent while there is no news. The first round comes a moment after the news, and further rounds after
+ * longer pauses. While news keeps coming, each round carries all that has arrived since the last.
+ */
+public final class Spreading {
+    /** Packets to each member in a round. What does not fit has to wait for the next. */
+    static final int MAX_PACKETS = 16;
+
+    /**
+     * An entry is pushed until about this share of the members has it. Beyond that, most copies would be duplicates.
+     */
+    private static final double YOUNG_SHARE = 0.1;
+
+    /** A pool is busy while this many entries arrive in the time for which one is spread. A guess. */
+    private static final int BUSY_ENTRIES = 64;
+
+    /**
+     * Packets of mail in one round. More would spend the writer's budget on copies that others can pass on. A guess.
+     */
+    private static final int MAIL_PACKETS = 4;
+
+    /**
+     * Packets of a backlog that are mailed in one round while the budget is at least half full. The rest waits. Without
+     * mail, all members would have to ask for each entry just when they are behind.
+     */
+    private static final int BACKLOG_MAIL_PACKETS = 12;
+
+    private final StateConfig config;
+    private final StateTable table;
+    private final Partners partners;
+    private final Sending sending;
+    private final RequestedEntries requested;
+    private final Counters counters;
+    private final long replica;
+    private final long firstDelay;
+    private final HotQueue hot = new HotQueue();
+
+    /**
+     * Hashes of the entries that have come by mail since the last round. They need only one announcement, so they
+     * bypass the queue.
+     */
+    private final Hashes receipts = new Hashes();
+
+    /** The least stamp among them. */
+    private long leastReceipt;
+
+    private final RecentMail recentMail = new RecentMail();
+
+    /** The number of the current timer. Timers with other numbers are stale. */
+    private int number;
+
+    private boolean waiting;
+
+    /** Whether the next round has this node's write after a quiet time, which is mailed at once. */
+    private boolean afterQuiet;
+
+    private boolean hadRound;
+    private long lastRound;
+
+    /** About how many entries have come within the last {@link StateConfig#rounds} rounds. */
+    private int recent;
+
+    /** @param firstDelay how long to gather before the first round, in nanoseconds */
+    public Spreading(
+            StateContext context, Partners partners, Sending sending, RequestedEntries requested, long firstDelay) {
+        this.config = context.config();
+        this.replica = context.replica();
+        this.table = context.table();
+        this.counters = context.counters();
+        this.partners = partners;
+        this.sending = sending;
+        this.requested = requested;
+        this.firstDelay = firstDelay;
+    }
+
+    /**
+     * Refuses a write while too many earlier ones wait to be sent.
+     *
+     * @throws StateOverrun if the backlog exceeds {@code maxBacklogBytes}
+     */
+    public void admit(long now) {
+        long backlog = hot.backlog();
+        if (backlog > config.maxBacklogBytes()) {
+            counters.count(Counter.STATE_OVERRUNS);
+            long millis = Math.max(1, sending.budget().untilOpen(now) / 1_000_000);
+            throw new StateOverrun(
+                    backlog + " bytes of shared state wait to be sent: must be at most " + config.maxBacklogBytes()
+                            + " (maxBacklogBytes) before more is written; try again in " + millis + " ms",
+                    millis);
+        }
+    }
+
+    /** Returns the bytes of this node's own entries that have not had their first round. */
+    public long backlog() {
+        return hot.backlog();
+    }
+
+    /** Returns how many entries are being spread. */
+    public int size() {
+        return hot.size() + receipts.size();
+    }
+
+    /** Returns how many entries have come or gone by mail so far. */
+    public long mailed() {
+        return recentMail.count();
+    }
+
+    /** Returns whether this version is being spread, so that an exchange need not send it. */
+    public boolean tells(Entry entry) {
+        return hot.holds(entry);
+    }
+
+    /** Starts to spread an entry that is new here, unless its hops mark it as old. */
+    public void spread(Entry entry, int hops, long now, Outbox out) {
+        if (hops == StateFrame.Pushed.OLD || !spreads()) {
+            return;
+        }
+        boolean quiet = size() == 0 && now - lastRound > config.roundNanos();
+        boolean own = hops == 0 && entry.writer() == replica;
+        recent = quiet ? 1 : recent + 1;
+        long delay = firstDelay;
+        if (quiet && own && mails() && firstDelay > 0 && firstDelay < config.roundNanos()) {
+            afterQuiet = true;
+            delay = 0;
+        }
+        if (hops == StateFrame.Pushed.MAILED && mails() && receipts.size() < HotQueue.MAX_ENTRIES) {
+            leastReceipt = receipts.isEmpty() ? entry.stamp() : Math.min(leastReceipt, entry.stamp());
+            receipts.append(entry.hash());
+            recentMail.add(entry.hash());
+            // Announcements only repair a loss, and must not compete with the mail.
+            delay = quiet ? config.roundNanos() : firstDelay;
+        } else if (hot.add(new HotEntry(entry, hops, own))) {
+            counters.count(Counter.STATE_HOT_DROPPED);
+        }
+        schedule(now, delay, out);
+    }
+
+    /** Sends a member the entries that it has asked for or lacks, as far as the byte budgets allow. */
+    public void sendTo(Member to, List<Entry> entries, long now, Outbox out) {
+        TokenBucket theirs = partners.budget(to, now);
+        PacketFiller filler = sending.filler();
+        for (Entry entry : entries) {
+            int hops = hot.hops(entry);
+            filler.push(
+                    entry,
+                    Math.min(StateFrame.Pushed.OLD - 1, (hops < 0 ? switchHops() : hops) + 1),
+                    sending.bytes(entry));
+        }
+        for (PacketFiller.Packet packet : filler.packets()) {
+            if (!theirs.open(now) || !sending.budget().open(now)) {
+                counters.count(Counter.STATE_WITHHELD);
+                return;
+            }
+            theirs.spend(sending.packet(to.address(), packet.news(), out));
+        }
+    }
+
+    /** Schedules a round while requests are open, so that they are repeated. */
+    void await(long now, Outbox out) {
+        if (requested.size() > 0) {
+            schedule(now, config.roundNanos(), out);
+        }
+    }
+
+    /** Runs a round, and schedules the next if entries are left to spread or to wait for. */
+    public void onRound(Timer.StateRound timer, long now, Outbox out) {
+        if (!waiting || timer.number() != number) {
+            return;
+        }
+        waiting = false;
+        requested.askAgain(now, out);
+        if (size() > 0) {
+            if (!receipts.isEmpty()) {
+                dropReplaced();
+                announceReceipts(now, out);
+            }
+            round(now, out);
+        }
+        if (hot.size() > 0 || requested.size() > 0) {
+            schedule(now, Math.max(config.roundNanos(), sending.budget().untilOpen(now)), out);
+        }
+    }
+
+    private void round(long now, Outbox out) {
+        hadRound = true;
+        lastRound = now;
+        List<Member> members = partners.pick(config.fanout());
+        if (members.isEmpty()) {
+            // The node is alone. Newcomers get everything in an exchange.
+            hot.removeIf(each -> true);
+            return;
+        }
+        List<HotEntry> news = hot.inTurn();
+        boolean mailed = (afterQuiet || recent >= BUSY_ENTRIES) && mails() && mail(news, now, out);
+        afterQuiet = false;
+        PacketFiller filler = sending.filler();
+        int young = switchHops();
+        for (HotEntry each : news) {
+            if (mailed && (each.mailed || awaitsMail(each))) {
+                continue;
+            }
+            if (pushes(each, young)) {
+                filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
+            } else {
+                filler.announce(each.entry, each.bytes(sending), each);
+            }
+            if (filler.packets().size() > MAX_PACKETS) {
+                break;
+            }
+        }
+        send(filler, members, now, out);
+        hot.removeIf(each -> each.rounds() >= config.rounds());
+        // A backlog that began to go by mail keeps the pool busy.
+        if (!mailed || hot.backlog() == 0) {
+            recent -= recent / config.rounds();
+        }
+    }
+
+    /**
+     * Drops queued entries that mail has replaced. One pass before the round costs less than a search for each entry
+     * that arrives.
+     */
+    private void dropReplaced() {
+        hot.removeIf(each -> !table.keptSince(each.entry.stamp()) && !table.contains(each.entry.hash()));
+        if (!table.keptSince(leastReceipt)) {
+            receipts.retain(table::contains);
+        }
+    }
+
+    /**
+     * Announces mailed entries to this node's successors, so that each member has a few fixed informants. One round to
+     * random members would miss one member in seventy.
+     */
+    private void announceReceipts(long now, Outbox out) {
+        PacketFiller filler = sending.filler();
+        filler.announceAll(receipts);
+        receipts.reset();
+        send(filler, partners.successors(config.fanout()), now, out);
+    }
+
+    private boolean mails() {
+        return config.mode() == Mode.PUSH_THEN_PULL && config.switchHops() < 0 && partners.live() <= Gossip.MAIL;
+    }
+
+    /**
+     * Sends this node's new writes to all members (direct mail: Demers et al. 1987). In a small, busy pool that is cheaper than having each
+     * member ask for each. The mail of the next rounds announces them, which repairs a loss. The receivers announce them once, to their
+     * successors, for members that this node does not reach.
+     *
+     * @return false if there are none, or more than the budget can spare
+     */
+    private boolean mail(List<HotEntry> news, long now, Outbox out) {
+        PacketFiller filler = sending.filler();
+        boolean saved = sending.budget().halfFull(now);
+        for (HotEntry each : news) {
+            if (awaitsMail(each)) {
+                filler.push(each.entry, StateFrame.Pushed.MAILED, each.bytes(sending), each);
+            }
+            if (saved && filler.packets().size() > BACKLOG_MAIL_PACKETS) {
+                break;
+            }
+            if (!saved && filler.packets().size() > MAIL_PACKETS) {
+                return false;
+            }
+        }
+        if (filler.packets().isEmpty()) {
+            return false;
+        }
+        for (HotEntry each : news) {
+            if (each.mailed && each.rounds() > 0) {
+                filler.announce(each.entry, each.bytes(sending), each);
+            }
+        }
+        send(filler, partners.pick(Gossip.MAIL), now, out);
+        for (PacketFiller.Packet packet : filler.packets()) {
+            for (HotEntry each : packet.told()) {
+                // Skip entries that the budget has held back.
+                if (!each.mailed && each.rounds() > 0) {
+                    each.mailed = true;
+                    recentMail.add(each.entry.hash());
+                }
+            }
+        }
+        return true;
+    }
+
+    /** Large entries are not mailed: they would only be announced, and all members would fetch them from here. */
+    private boolean awaitsMail(HotEntry each) {
+        return each.own && each.rounds() == 0 && each.bytes(sending) <= sending.room();
+    }
+
+    private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {
+        int packets = 0;
+        for (PacketFiller.Packet packet : filler.packets()) {
+            if (packets++ == MAX_PACKETS || !sending.budget().open(now)) {
+                counters.count(Counter.STATE_WITHHELD);
+                return;
+            }
+            sending.packet(members, packet.news(), out);
+            for (HotEntry told : packet.told()) {
+                hot.told(told);
+            }
+        }
+    }
+
+    /** Requests the announced entries that this node lacks. */
+    public void onAnnounced(Address from, Hashes hashes, boolean large, long now, Outbox out) {
+        Hashes missing = new Hashes();
+        for (int i = 0; i < hashes.size(); i++) {
+            long hash = hashes.at(i);
+            if (!recentMail.contains(hash) && !table.contains(hash) && requested.add(hash, from, large, now)) {
+                missing.append(hash);
+            }
+        }
+        requested.ask(from, missing, large, out);
+        await(now, out);
+    }
+
+    private boolean spreads() {
+        return config.mode() == Mode.PUSH || config.mode() == Mode.PUSH_THEN_PULL;
+    }
+
+    private boolean pushes(HotEntry each, int young) {
+        return config.mode() == Mode.PUSH || (each.rounds() == 0 && each.hops < young);
+    }
+
+    /**
+     * Returns after how many hops an entry is only announced. By default, that is when about a tenth of the members
+     * have it.
+     */
+    private int switchHops() {
+        return config.switchHops() >= 0 ? config.switchHops() : switchHops(partners.live(), config.fanout());
+    }
+
+    /** Returns the greatest h for which fanout^h is at most a tenth of the members, but at least 1. */
+    static int switchHops(int members, int fanout) {
+        int hops = 0;
+        double reached = 1;
+        while (reached * fanout <= members * YOUNG_SHARE && hops < StateFrame.Pushed.OLD / 2) {
+            reached *= Math.max(2, fanout);
+            hops++;
+        }
+        return Math.max(1, hops);
+    }
+
+    /** Schedules a round after {@code delay}, but no sooner than one pause after the last round. */
+    private void schedule(long now, long delay, Outbox out) {
+        if (waiting) {
+            return;
+        }
+        waiting = true;
+        long paced = hadRound ? lastRound + config.roundNanos() - now : 0;
+        out.schedule(Math.max(delay, paced), new Timer.StateRound(++number));
+    }
+}

@@ -1,0 +1,316 @@
+package dev.hearsay.core.state.table;
+
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.SlotIndex;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.Sketch;
+import dev.hearsay.core.state.SortedView;
+import dev.hearsay.core.state.StateFrame;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds the greatest known version of each entry. It keeps a sum of all hashes and a {@link Sketch} up to date, so
+ * comparing with another node costs the same for any number of entries.
+ *
+ * <p>An id keeps one slot of an array for as long as it is here. A new version therefore changes neither the order nor
+ * the index of ids.
+ */
+public final class StateTable {
+    /** Cells that are maintained from the start, about as many as a packet holds. More are computed on demand. */
+    public static final int KEPT_CELLS = 64;
+    /** The most cells that a member can ask for. A difference that needs more leads to a full fetch. A guess. */
+    public static final int MAX_CELLS = 1 << 14;
+
+    /** A smaller table stays in the processor's cache. */
+    private static final int CACHED_ENTRIES = 256;
+
+    private final long seed;
+    private final PersistentArray<Entry> slots = new PersistentArray<>();
+    private final Deque<Integer> free = new ArrayDeque<>(0);
+    private final ShardedIndex byId = new ShardedIndex();
+    private final HashIndex byHash;
+    private final NavigableMap<EntryId, Integer> sorted = new TreeMap<>();
+    private final NavigableMap<EntryId, Entry> entries = new SortedView<>(sorted, this::at);
+
+    /** Tombstones, and entries with an expiry, each by their end. */
+    private final EndQueue tombstones = new EndQueue();
+
+    private final EndQueue expiring = new EndQueue();
+
+    private final LazySketch sketch = new LazySketch(this, KEPT_CELLS);
+
+    /**
+     * The entry that was last found by its id or put, and its slot. Merging one entry looks its id up several times.
+     */
+    private @Nullable Entry lastFound;
+
+    private int lastSlot;
+
+    /** The collection whose name was hashed last. Decoded names are mostly one object. */
+    private @Nullable String lastCollection;
+
+    private long lastCollectionHash;
+
+    /** Keeps the compiler from dropping the reads of {@link #prefetch}. */
+    @SuppressWarnings("UnusedVariable")
+    private int prefetched;
+
+    /** How many slots were ever given out. */
+    private int used;
+
+    /** The greatest stamp that was replaced or dropped. */
+    private long latestGone;
+
+    private long sum;
+    private long bytes;
+    private long tombstoneBytes;
+    private int live;
+
+    /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
+    public StateTable(long seed) {
+        this.seed = seed;
+        this.byHash = new HashIndex(seed);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A shortcut: the index finds an equal id.
+    public @Nullable Entry find(EntryId id) {
+        if (lastFound != null && lastFound.id() == id) {
+            return lastFound;
+        }
+        int tag = tag(id);
+        SlotIndex shard = byId.of(tag);
+        for (int cell = shard.first(tag); cell != SlotIndex.NONE; cell = shard.next(cell)) {
+            Entry entry = at(shard.slot(cell));
+            if (entry.id().equals(id)) {
+                lastFound = entry;
+                lastSlot = shard.slot(cell);
+                return entry;
+            }
+        }
+        return null;
+    }
+
+    public @Nullable Entry find(long hash) {
+        int slot = byHash.slot(hash);
+        return slot == SlotIndex.NONE ? null : at(slot);
+    }
+
+    /** Returns the entries with these hashes that the table has, in a list that the caller may change. */
+    public List<Entry> findAll(List<Long> hashes) {
+        List<Entry> found = new ArrayList<>();
+        for (long hash : hashes) {
+            Entry entry = find(hash);
+            if (entry != null) {
+                found.add(entry);
+            }
+        }
+        return found;
+    }
+
+    public boolean contains(long hash) {
+        return byHash.slot(hash) != SlotIndex.NONE;
+    }
+
+    /**
+     * Returns whether every version that was put here with that stamp or a later one is still here. That spares a
+     * search for each.
+     */
+    public boolean keptSince(long stamp) {
+        return stamp > latestGone;
+    }
+
+    /** Visits the hashes of all entries, in no order. */
+    void forEachHash(LongConsumer action) {
+        byHash.forEach(action);
+    }
+
+    /** Returns the entry of each slot at this moment. It never changes, and any thread may read it. */
+    public IntFunction<Entry> snapshot() {
+        PersistentArray<Entry> version = slots.snapshot();
+        return slot -> Objects.requireNonNull(version.get(slot));
+    }
+
+    /**
+     * Pulls the memory that merging these entries will need into the cache, and changes nothing. A single look-up waits
+     * for several cache misses in turn. Taking each step for the whole packet lets the processor wait for many at once
+     * (group prefetching).
+     */
+    public void prefetch(List<StateFrame.Pushed> news) {
+        if (news.size() < 2 || size() < CACHED_ENTRIES) {
+            return;
+        }
+        int read = 0;
+        int[] found = new int[news.size()];
+        for (int i = 0; i < found.length; i++) {
+            found[i] = tag(news.get(i).entry().id());
+        }
+        for (int i = 0; i < found.length; i++) {
+            read += byId.prefetch(found[i])
+                    + byHash.prefetch(news.get(i).entry().hash());
+        }
+        int known = 0;
+        for (int i = 0; i < found.length; i++) {
+            SlotIndex shard = byId.of(found[i]);
+            int cell = shard.first(found[i]);
+            if (cell != SlotIndex.NONE) {
+                found[known++] = shard.slot(cell);
+            }
+        }
+        for (int i = 0; i < known; i++) {
+            read += slots.prefetch(found[i]);
+        }
+        Entry[] versions = new Entry[known];
+        for (int i = 0; i < known; i++) {
+            versions[i] = at(found[i]);
+        }
+        for (Entry version : versions) {
+            read += version.id().kind();
+        }
+        for (Entry version : versions) {
+            read += version.bytes() + byHash.prefetch(version.hash());
+        }
+        prefetched = read;
+    }
+
+    /** Returns a read-only view of all entries by id. */
+    public NavigableMap<EntryId, Entry> entries() {
+        return entries;
+    }
+
+    /** Adds an entry, or replaces the version with its id. */
+    public Event.StateChanged put(Entry entry) {
+        Entry before = find(entry.id());
+        int slot = before == null ? freeSlot() : lastSlot;
+        if (before == null) {
+            byId.add(tag(entry.id()), slot);
+            sorted.put(entry.id(), slot);
+        } else {
+            forget(before, slot);
+        }
+        slots.set(slot, entry);
+        lastFound = entry;
+        lastSlot = slot;
+        byHash.set(slot, entry.hash());
+        sketch.onAdded(entry.hash());
+        sum += entry.hash();
+        bytes += entry.bytes();
+        live += entry.deleted() ? 0 : 1;
+        tombstoneBytes += entry.deleted() ? entry.bytes() : 0;
+        if (entry.endStamp() != Long.MAX_VALUE) {
+            (entry.deleted() ? tombstones : expiring).add(slot, entry.endStamp());
+        }
+        return new Event.StateChanged(before, entry, slot);
+    }
+
+    /** Drops an entry that is here. */
+    public Event.StateChanged remove(Entry entry) {
+        Entry gone = Objects.requireNonNull(find(entry.id()));
+        int slot = lastSlot;
+        lastFound = null;
+        slots.set(slot, null);
+        free.push(slot);
+        byId.remove(tag(gone.id()), slot);
+        sorted.remove(gone.id());
+        byHash.clear(slot);
+        forget(gone, slot);
+        return new Event.StateChanged(gone, null, slot);
+    }
+
+    private int freeSlot() {
+        return free.isEmpty() ? used++ : free.pop();
+    }
+
+    private Entry at(int slot) {
+        return Objects.requireNonNull(slots.get(slot));
+    }
+
+    /** Hashes an id with the seed. Keys come from users, who could make {@link EntryId#hashCode} collide. */
+    @SuppressWarnings("ReferenceEquality") // A shortcut: an equal name has the same hash.
+    private int tag(EntryId id) {
+        if (id.collection() != lastCollection) {
+            lastCollection = id.collection();
+            lastCollectionHash = Fnv.text(seed, lastCollection);
+        }
+        return (int) Prng.mix(Fnv.bytes(Fnv.octet(lastCollectionHash, id.kind()), id.key()) ^ id.owner());
+    }
+
+    private void forget(Entry entry, int slot) {
+        latestGone = Math.max(latestGone, entry.stamp());
+        sketch.onRemoved(entry.hash());
+        sum -= entry.hash();
+        bytes -= entry.bytes();
+        live -= entry.deleted() ? 0 : 1;
+        tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
+        tombstones.remove(slot);
+        expiring.remove(slot);
+    }
+
+    private @Nullable Entry first(EndQueue queue) {
+        return queue.first() == SlotIndex.NONE ? null : at(queue.first());
+    }
+
+    /** Returns the entry with the earliest expiry, which may be past; null if none has one. */
+    public @Nullable Entry firstExpiring() {
+        return first(expiring);
+    }
+
+    /** Returns the entry with the earliest {@link Entry#endStamp}; null if none is deleted or has an expiry. */
+    public @Nullable Entry firstEnding() {
+        Entry tombstone = first(tombstones);
+        Entry expired = first(expiring);
+        return tombstone == null || (expired != null && expired.endStamp() < tombstone.endStamp())
+                ? expired
+                : tombstone;
+    }
+
+    /** Returns the end of {@link #firstEnding}; {@link Long#MAX_VALUE} if there is none. */
+    public long firstEndStamp() {
+        Entry first = firstEnding();
+        return first == null ? Long.MAX_VALUE : first.endStamp();
+    }
+
+    /** Counts the tombstones that begin to age only after that stamp. */
+    public int tombstonesAfter(long stamp) {
+        return tombstones.countAfter(stamp);
+    }
+
+    /** Returns the approximate memory that the tombstones take. */
+    public long tombstoneBytes() {
+        return tombstoneBytes;
+    }
+
+    /** Returns a sketch with at least that many cells. */
+    public Sketch sketch(int cells) {
+        return sketch.get(cells);
+    }
+
+    public long sum() {
+        return sum;
+    }
+
+    public int size() {
+        return sorted.size();
+    }
+
+    /** Returns how many entries are not tombstones. */
+    public int live() {
+        return live;
+    }
+
+    /** Returns the approximate memory that all entries take. */
+    public long bytes() {
+        return bytes;
+    }
+}
