@@ -12,9 +12,12 @@ final class DenseFaults {
     /** Fifty years. */
     private static final long MAX_ERROR_SECONDS = 1_577_880_000;
 
+    /** Long enough for most faults to end, and for short-lived tombstones to go. */
+    private static final long QUIET_MILLIS = 90_000;
+
     private DenseFaults() {}
 
-    /** Returns at least one clock fault, and up to a dozen faults in all, beside the reboots that go with them. */
+    /** Returns the faults of one scenario, of which at least one is a wrong clock. */
     static List<Object> make(Dice dice, int members) {
         List<Object> faults = new ArrayList<>();
         List<Long> times = new ArrayList<>();
@@ -43,7 +46,22 @@ final class DenseFaults {
                             fault(at, down, "restore", keys("who", who, "copied-at", Dice.millis(dice.pick(times)))));
             }
         }
+        if (dice.chance(25)) {
+            addOldStores(dice, members, at + QUIET_MILLIS, times, faults);
+        }
         return faults;
+    }
+
+    /** All clocks are set back, and then old stores return with values and tombstones that the others may have dropped. */
+    private static void addOldStores(Dice dice, int members, long at, List<Long> copyTimes, List<Object> faults) {
+        faults.add(
+                fault(at, 30_000, "set-clock", keys("who", "all", "by", -dice.spread(1_000, MAX_ERROR_SECONDS) + "s")));
+        for (int step = 1; step <= 4; step++) {
+            long when = at + step * 6_000L;
+            String copiedAt = Dice.millis(copyTimes.get(step * (copyTimes.size() - 1) / 4));
+            faults.add(fault(when, 100, "restore", keys("who", "n0", "copied-at", copiedAt)));
+            faults.add(fault(when + 3_000, 100, "crash", "n" + dice.between(1, members - 1)));
+        }
     }
 
     private static Map<String, Object> fault(long at, long lasting, String action, Object what) {

@@ -35,11 +35,10 @@ public final class Partners {
     /** By name, for members that were recently sent something. */
     private final Map<String, TokenBucket> budgets = new LinkedHashMap<>();
 
-    /** The other members in the order of {@link #successors}, cached for the table's sum and live count below. */
+    /** The other members in the order of {@link #successors}, cached for one {@link #version}. */
     private List<Member> circle = List.of();
 
-    private long circleSum;
-    private int circleLive;
+    private long circleVersion;
 
     public Partners(NodeContext node, @Nullable Membership membership, long bytesPerSecond) {
         this.membership = membership;
@@ -73,12 +72,16 @@ public final class Partners {
      * for small pools.
      */
     List<Member> successors(int count) {
-        if (circleSum != table.sum() || circleLive != table.live()) {
-            circleLive = table.live();
-            circleSum = table.sum();
+        if (circleVersion != version()) {
+            circleVersion = version();
             circle = circle();
         }
         return circle.subList(0, Math.min(count, circle.size()));
+    }
+
+    /** Returns a number that changes with the member list. */
+    public long version() {
+        return table.sum() + table.live();
     }
 
     private List<Member> circle() {

@@ -45,6 +45,7 @@ public final class PoolTime {
     private WallTime machine = new WallTime(0, 0);
     private boolean started;
     private List<String> voters = List.of();
+    private long votersVersion;
     private boolean inDoubt;
     private boolean agreed;
     /** The pool's time minus the machine's, in milliseconds. */
@@ -109,6 +110,7 @@ public final class PoolTime {
 
     /** Called each interval. Tells the application when the machine's clock goes wrong, and when it is right again. */
     public void onTick(long now, Outbox out) {
+        readings.removeIf(member -> partners.live(member) == null);
         review(now);
         if (Long.signum(offset) != Long.signum(reportedOffset)) {
             reportedOffset = offset;
@@ -133,7 +135,7 @@ public final class PoolTime {
     }
 
     private void review(long now) {
-        readings.removeIf(member -> partners.live(member) == null);
+
         long[] recent = readings.recentOffsets(machine);
         int dissent = 0;
         for (long each : recent) {
@@ -151,7 +153,10 @@ public final class PoolTime {
 
     /** Decides on the shift, and returns the offset of the latest time that may be the true one. */
     private long vote(long now) {
-        voters = partners.commonSample(MAX_VOTERS);
+        if (voters.isEmpty() || votersVersion != partners.version()) {
+            votersVersion = partners.version();
+            voters = partners.commonSample(MAX_VOTERS);
+        }
         long[] votes = new long[voters.size()];
         int silent = 0;
         for (int i = 0; i < votes.length; i++) {
