@@ -88,7 +88,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The clock of {{ $labels.instance }} differs from another member's"
-          description: "Entries may expire early or late. Check NTP where hearsay_state_clock_offset_ms is not 0."
+          description: "Entries may expire early or late. Check NTP where hearsay_state_clock_offset_seconds is not 0."
 
       - alert: HearsayServiceDown
         expr: max by (job) (hearsay_services_down) > 0

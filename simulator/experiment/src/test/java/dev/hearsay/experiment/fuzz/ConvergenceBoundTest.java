@@ -48,11 +48,11 @@ class ConvergenceBoundTest {
     }
 
     @Test
-    void writes_of_clocks_that_are_far_ahead_are_not_promised() {
+    void writes_of_clocks_that_are_far_ahead_are_promised_too() {
         ScenarioTree near = written("30s");
         ScenarioTree far = written("90s");
         assertEquals("at most 1", ScenarioTree.section(near.root(), "expect").get("state-versions"));
-        assertEquals(null, ScenarioTree.section(far.root(), "expect").get("state-versions"));
+        assertEquals("at most 1", ScenarioTree.section(far.root(), "expect").get("state-versions"));
     }
 
     private static ScenarioTree written(String lasting) {
