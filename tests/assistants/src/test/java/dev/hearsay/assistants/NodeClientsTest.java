@@ -55,7 +55,7 @@ class NodeClientsTest {
     }
 
     @Test
-    void theTypeScriptClientCallsAllToolsInBothRevisions() throws Exception {
+    void theTypeScriptClientCallsAllToolsInThreeRevisions() throws Exception {
         run("client.mjs");
     }
 

@@ -13,6 +13,7 @@ import dev.hearsay.agent.tasks.Board;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -38,6 +39,9 @@ import picocli.CommandLine.Option;
             "'hearsay tasks' shows the same board to people."
         })
 final class McpCommand extends ProjectCommand {
+    /** How long the start waits for a client to say its name. Clients do so at once. */
+    private static final int HANDSHAKE_SECONDS = 5;
+
     @Option(names = "-read-only", description = "Offers only the tools status and note_read.")
     private boolean readOnlyFlag;
 
@@ -55,14 +59,26 @@ final class McpCommand extends ProjectCommand {
         }
         CompletableFuture<Board> board = new CompletableFuture<>();
         CompletableFuture<Void> ended = new CompletableFuture<>();
+        Tools tools = new Tools(board, readOnlyFlag);
         // The client's handshake is answered while the member starts.
-        DaemonThreads.start("mcp-in", () -> serve(new Tools(board, project::relative, readOnlyFlag), ended));
-        try (ProjectMember member = start(project, project.label())) {
+        DaemonThreads.start("mcp-in", () -> serve(tools, ended));
+        try (ProjectMember member = readOnlyFlag
+                ? ProjectMember.start(dataDir(), project, project.label(), flags())
+                : ProjectMember.startAssistant(dataDir(), project, client(tools, ended), flags())) {
             board.complete(member.board());
             Signals.listen(name -> ended.complete(null));
+            warn(member);
             CompletableFuture.anyOf(ended, member.cluster().closed()).join();
             return 0;
         }
+    }
+
+    /** The member's name depends on the client's. */
+    private static String client(Tools tools, CompletableFuture<Void> ended) {
+        CompletableFuture.anyOf(tools.client(), ended)
+                .completeOnTimeout("", HANDSHAKE_SECONDS, TimeUnit.SECONDS)
+                .join();
+        return tools.client().getNow("");
     }
 
     private void serve(Tools tools, CompletableFuture<Void> ended) {

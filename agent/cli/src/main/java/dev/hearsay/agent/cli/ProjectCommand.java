@@ -11,6 +11,7 @@ import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.project.Project;
 import dev.hearsay.agent.project.ProjectMember;
+import dev.hearsay.agent.tasks.Refusal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.FileSystemException;
@@ -47,7 +48,8 @@ abstract class ProjectCommand extends PlainCommand {
             names = "-node",
             order = 102,
             paramLabel = "NAME",
-            description = "Name of this member, unique in the cluster. Default: a word and four random characters.")
+            description =
+                    "Name of this member, unique in the cluster. Default: a word and four random characters, which an assistant keeps across restarts.")
     private String nodeFlag = "";
 
     @Option(
@@ -128,8 +130,9 @@ abstract class ProjectCommand extends PlainCommand {
             return fail("cannot use " + e.getFile() + " (" + reason + "). Mend that, or choose another -data-dir");
         } catch (IOException | HearsayException | IllegalArgumentException e) {
             return fail(e.getMessage());
-        } catch (CompletionException e) {
-            return fail(Causes.unwrap(e).getMessage());
+        } catch (CompletionException | Refusal e) {
+            Throwable cause = Causes.unwrap(e);
+            return fail(cause instanceof Refusal refusal ? refusal.forCommand() : cause.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;
@@ -141,8 +144,18 @@ abstract class ProjectCommand extends PlainCommand {
         return 1;
     }
 
-    /** Starts the member. Its name begins with the label, unless {@code -node} gives one. */
-    final ProjectMember start(Project project, String label) throws IOException, ConfigException, InterruptedException {
+    /** Returns the folder in which the command acts as if it had been started. */
+    final Path startFolder() {
+        return Path.of(projectFlag).toAbsolutePath();
+    }
+
+    /** Prints why the board may be incomplete. */
+    final void warn(ProjectMember member) {
+        member.board().warnings().join().forEach(warning -> err.println("Warning: " + PlainText.line(warning)));
+    }
+
+    /** Returns the member's settings. */
+    final Map<Setting, List<String>> flags() {
         Map<Setting, List<String>> flags = new EnumMap<>(Setting.class);
         flags.put(Setting.NODE, List.of(nodeFlag));
         flags.put(Setting.BIND, List.of(bindFlag));
@@ -155,7 +168,7 @@ abstract class ProjectCommand extends PlainCommand {
         flags.put(Setting.LABEL, List.of(labelFlag));
         flags.put(Setting.PROFILE, List.of(profileFlag));
         flags.values().removeIf(values -> String.join("", values).isEmpty());
-        return ProjectMember.start(dataDir(), project, label, flags);
+        return flags;
     }
 
     /**

@@ -8,7 +8,10 @@ import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.agent.tasks.Item;
+import dev.hearsay.agent.tasks.Note;
 import dev.hearsay.agent.tasks.Overview;
+import dev.hearsay.agent.tasks.Refusal;
+import dev.hearsay.agent.tasks.Step;
 import dev.hearsay.agent.tasks.Task;
 import dev.hearsay.agent.tasks.Texts;
 import java.io.PrintStream;
@@ -32,23 +35,24 @@ record TaskPrinter(PrintStream out, boolean json) {
     /** One line of a watch. The kind is task, path or member. */
     private record Line(String kind, String name, String state, String who, String title) {}
 
+    record Holding(String task, List<String> paths) {}
+
+    record Check(List<Board.HeldPath> held) {}
+
+    record Written(Record note, Record replaced) {}
+
     void board(Overview board) {
         if (json) {
             print(TasksBody.of(board, Integer.MAX_VALUE));
             return;
         }
-        List<List<String>> rows = new ArrayList<>();
-        for (Task.Stage stage : Task.Stage.values()) {
-            board.tasks(stage).stream()
-                    .limit(stage == Task.Stage.DONE ? DONE_SHOWN : Integer.MAX_VALUE)
-                    .forEach(task -> rows.add(List.of(task.id(), stage.text(), who(task, board), title(task))));
-        }
+        List<List<String>> rows = rows(board, DONE_SHOWN);
         out.println(
                 rows.isEmpty()
                         ? "No tasks. Add one with: " + CommandName.text() + " tasks add TITLE"
                         : Columns.align(rows));
         if (rows.size() < board.tasks().size()) {
-            out.println((board.tasks().size() - rows.size()) + " more are done; -format=json lists all.");
+            out.println((board.tasks().size() - rows.size()) + " more are done or cancelled; -format=json lists all.");
         }
         if (board.unreadable() > 0) {
             out.println(board.unreadable() + " more need a later release of Hearsay.");
@@ -63,6 +67,50 @@ record TaskPrinter(PrintStream out, boolean json) {
                 board.assistants().stream()
                         .map(one -> List.of(one.name(), one.client(), one.doing()))
                         .toList());
+        section(
+                "Absent, but getting mail:",
+                board.absent().stream().map(List::of).toList());
+    }
+
+    private static List<List<String>> rows(Overview board, int finishedShown) {
+        List<List<String>> rows = new ArrayList<>();
+        for (Task.Stage stage : Task.Stage.values()) {
+            board.tasks(stage).stream()
+                    .limit(
+                            stage == Task.Stage.DONE || stage == Task.Stage.CANCELLED
+                                    ? finishedShown
+                                    : Integer.MAX_VALUE)
+                    .forEach(task ->
+                            rows.add(List.of(task.id(), stage.text(), who(task, board), priority(task) + title(task))));
+        }
+        return rows;
+    }
+
+    private static String priority(Task task) {
+        Task.Priority priority = task.history().priority();
+        return priority == Task.Priority.NORMAL ? "" : "[" + Texts.word(priority) + "] ";
+    }
+
+    void found(Overview matching) {
+        either(
+                TasksBody.of(matching, Integer.MAX_VALUE),
+                () -> table(rows(matching, Integer.MAX_VALUE), "No task contains these words."));
+    }
+
+    private void table(List<List<String>> rows, String ifEmpty) {
+        out.println(rows.isEmpty() ? ifEmpty : Columns.align(rows));
+    }
+
+    private void either(Record asJson, Runnable asText) {
+        if (json) {
+            print(asJson);
+        } else {
+            asText.run();
+        }
+    }
+
+    private void line(String text) {
+        out.println(PlainText.line(text));
     }
 
     private void section(String heading, List<List<String>> rows) {
@@ -72,9 +120,11 @@ record TaskPrinter(PrintStream out, boolean json) {
     }
 
     private static String who(Task task, Overview board) {
+        Step latest = task.history().latest();
         return switch (task.stage()) {
             case WORKING -> task.holder();
             case READY -> "";
+            case FAILED, CANCELLED -> latest == null ? "" : latest.by();
             case BLOCKED ->
                 "after " + task.waitsFor().get(0)
                         + (task.waitsFor().size() > 1 ? " +" + (task.waitsFor().size() - 1) : "");
@@ -83,7 +133,11 @@ record TaskPrinter(PrintStream out, boolean json) {
     }
 
     private static String title(Task task) {
-        return Texts.cut(task.item().text().strip().lines().findFirst().orElse(""), TITLE_BYTES);
+        return firstLine(task.item());
+    }
+
+    private static String firstLine(Item item) {
+        return Texts.cut(item.text().strip().lines().findFirst().orElse(""), TITLE_BYTES);
     }
 
     void detail(Board.Detail detail) {
@@ -92,28 +146,130 @@ record TaskPrinter(PrintStream out, boolean json) {
             return;
         }
         Task task = detail.task();
-        String holder = task.holder().isEmpty() ? "" : ", held by " + task.holder();
-        out.println(PlainText.line(task.id() + " is " + task.stage().text() + holder));
+        stage(task);
         if (!task.item().after().isEmpty()) {
             out.println(PlainText.line("After: " + String.join(", ", task.item().after())));
         }
         item("Added by " + task.item().by(), task.item());
+        for (Step step : task.history().steps()) {
+            String event = step.kind() == Step.Kind.PRIORITY
+                    ? "priority set"
+                    : Texts.word(step.kind()).replace('_', ' ');
+            block(
+                    Character.toUpperCase(event.charAt(0)) + event.substring(1) + " by " + step.by()
+                            + (step.where().isEmpty() ? "" : " in " + step.where()),
+                    step.at(),
+                    step.text());
+        }
         for (Item result : detail.results()) {
             item("Result of " + result.by() + " (members that agreed: " + result.agreed() + ")", result);
         }
     }
 
+    private void stage(Task task) {
+        line(task.id() + " is " + task.stage().text() + (task.holder().isEmpty() ? "" : ", held by " + task.holder()));
+    }
+
     private void item(String heading, Item item) {
-        out.println(PlainText.line(heading) + " at " + Instant.ofEpochSecond(item.at() / 1000) + ":");
-        item.text().lines().forEach(line -> out.println("    " + PlainText.block(line)));
+        block(heading, item.at(), item.text());
+    }
+
+    private void block(String heading, long at, String text) {
+        line(heading + " at " + Instant.ofEpochSecond(at / 1000) + (text.isEmpty() ? "" : ":"));
+        text.lines().forEach(line -> out.println("    " + PlainText.block(line)));
     }
 
     void added(Board.Detail detail) {
-        if (json) {
-            print(TasksBody.task(detail));
-        } else {
-            out.println(detail.task().id());
-        }
+        either(TasksBody.task(detail), () -> line(detail.task().id()));
+    }
+
+    void changed(Board.Detail detail, Overview board) {
+        either(TasksBody.task(detail), () -> {
+            stage(detail.task());
+            List<String> blocked = board.dependants(detail.task().id());
+            if (detail.task().stage().isClosed() && !blocked.isEmpty()) {
+                line("These stay blocked: " + String.join(", ", blocked) + ". Cancel them, or use "
+                        + Refusal.command("edit -after=IDS ID") + ".");
+            }
+        });
+    }
+
+    void claimed(Board.Claimed claimed) {
+        either(
+                new Holding(claimed.task(), claimed.paths()),
+                () -> line("You hold " + (claimed.task() + " " + String.join(" ", claimed.paths())).strip()
+                        + " until Ctrl-C."));
+    }
+
+    void held(List<Board.HeldPath> paths, Overview board) {
+        either(new Check(paths), () -> {
+            for (Board.HeldPath held : paths) {
+                String where = String.join(" and ", board.worktrees(held.holder()));
+                line(held.path() + " is held by " + held.holder()
+                        + (held.claim().equals(held.path()) ? "" : " as " + held.claim())
+                        + (where.isEmpty() ? "" : ", in " + where));
+            }
+        });
+    }
+
+    void sent(Board.Sent sent) {
+        either(
+                TasksBody.sent(sent),
+                () -> line("Sent to "
+                        + sent.to().stream()
+                                .map(name -> sent.absent().contains(name) ? name + " (absent)" : name)
+                                .collect(Collectors.joining(", "))
+                        + ". " + Refusal.command("messages") + " shows answers."));
+    }
+
+    void messages(List<Item> messages) {
+        either(TasksBody.messages(messages), () -> {
+            messages.forEach(one -> item("From " + one.by() + " to " + (one.to().isEmpty() ? "all" : one.to()), one));
+            if (messages.isEmpty()) {
+                line("No messages.");
+            }
+        });
+    }
+
+    void notes(List<Note> notes) {
+        either(
+                TasksBody.notes(notes),
+                () -> table(
+                        notes.stream()
+                                .map(note -> List.of(
+                                        note.key(),
+                                        note.others().isEmpty()
+                                                ? note.current().by()
+                                                : note.versions().size() + " versions",
+                                        firstLine(note.current())))
+                                .toList(),
+                        "No notes."));
+    }
+
+    void note(Note note) {
+        either(TasksBody.note(note), () -> {
+            note.versions().forEach(version -> item("Written by " + version.by(), version));
+            if (!note.others().isEmpty()) {
+                line("These versions are concurrent. " + Refusal.command("note " + note.key() + " TEXT")
+                        + " replaces them all.");
+            }
+        });
+    }
+
+    /** A command cannot know what its user has read, so it shows what it has replaced. */
+    void written(Note note, List<Item> replaced) {
+        either(
+                new Written(TasksBody.note(note), TasksBody.note(new Note(note.key(), replaced))),
+                () -> replaced.forEach(version -> item("Replaced what " + version.by() + " wrote", version)));
+    }
+
+    void imported(Board.Imported imported) {
+        either(imported, () -> {
+            line("Tasks added: " + imported.tasks() + ". Notes added: " + imported.notes() + ".");
+            if (!imported.skipped().isEmpty()) {
+                line("Already on the board, and left unchanged: " + String.join(", ", imported.skipped()));
+            }
+        });
     }
 
     void finished(Board.Detail detail) {

@@ -12,6 +12,7 @@ import dev.hearsay.net.Await;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,7 @@ class TasksCommandTest {
     @TempDir
     Path project;
 
+    private String folder = ".";
     private final List<Process> processes = new ArrayList<>();
 
     @AfterEach
@@ -55,7 +57,7 @@ class TasksCommandTest {
     void mistakesAreRefusedBeforeAnythingIsWritten() {
         assertTrue(tasks(1, "add", "two", "words").contains("in quotes"));
         assertTrue(tasks(1, "ad").contains("none of list"));
-        assertTrue(tasks(1, "-after=x").contains("add only"));
+        assertTrue(tasks(1, "-after=x").contains("add and edit only"));
         assertFalse(Files.exists(project.resolve("data")));
     }
 
@@ -78,6 +80,83 @@ class TasksCommandTest {
         watch.destroy();
         assertTrue(watch.waitFor(60, TimeUnit.SECONDS));
         assertEquals(0, watch.exitValue());
+    }
+
+    @Test
+    void aPersonChangesThePlanAndErrorsNameCommands() throws IOException {
+        Path plan = Files.writeString(
+                project.resolve("plan.jsonl"),
+                "{\"task\":\"drop\",\"title\":\"Drop\",\"after\":[\"save\"]}\r\n\r\n{\"task\":\"save\",\"title\":\"Größe\"}",
+                StandardCharsets.UTF_16);
+        tasks(0, "import", plan.toString());
+        assertTrue(tasks(0, "fail", "save", "no password").contains("stay blocked: drop"));
+        assertTrue(tasks(1, "done", "drop", "cancelled").contains("tasks cancel drop'"));
+        assertEquals(
+                "drop is blocked",
+                tasks(0, "edit", "-title=Archive", "-priority=high", "drop").strip());
+        assertEquals("drop is ready", tasks(0, "edit", "-after=", "drop").strip());
+        tasks(0, "cancel", "drop");
+        assertTrue(tasks(1, "done", "drop", "anyway").contains("tasks reopen drop'"));
+        tasks(0, "reopen", "save");
+        assertEquals("save  ready    Größe", tasks(0, "search", "PASSWORD").strip());
+        assertTrue(tasks(1, "note", "plan").contains("tasks notes'"));
+        tasks(0, "note", "plan", "first");
+        assertEquals(
+                "first",
+                JSON.readTree(tasks(0, "note", "plan", "second", "-format=json"))
+                        .at("/replaced/versions/0/text")
+                        .asText());
+        assertEquals(3, tasks(0, "export").lines().count());
+    }
+
+    @Test
+    void aMovedProjectIsToldHowToGetItsBoard() throws IOException {
+        folder = "shop";
+        Path old = Files.createDirectory(project.resolve(folder)).toRealPath();
+        tasks(0, "add", "Before");
+        folder = "store";
+        Files.move(old, project.resolve(folder));
+        assertTrue(tasks(0, "add", "After").contains("moved from " + old));
+        assertEquals(2, tasks(0, "adopt", old.toString()).lines().count());
+        assertTrue(tasks(1, "adopt", old.toString()).contains("no other board"));
+    }
+
+    @Test
+    void aHookLearnsWhoHoldsAFileAndAPersonTakesItBack() throws IOException {
+        String id = tasks(0, "add", "Add tax").strip();
+        call(start("mcp", "mcp", "-node=ann"), 1, "claim", "{\"task\":\"" + id + "\",\"paths\":[\"src/*.ts\"]}");
+        awaitLast("mcp", "not_found.*");
+        assertEquals(
+                "src/cart.ts is held by ann as src/*.ts, in " + project.toRealPath(),
+                tasks(2, "check", "README.md", "src/cart.ts").strip());
+        tasks(0, "check", "-other-worktrees", "src/cart.ts");
+        tasks(0, "send", "-to=ann", "I need it");
+        assertTrue(tasks(0, "messages").contains("I need it"));
+        assertTrue(tasks(1, "done", id, "mine").contains("tasks take-back " + id));
+        tasks(0, "take-back", id);
+        assertEquals("", tasks(0, "check", "src/cart.ts"));
+    }
+
+    @Test
+    void theBoardWorksBesideASuspendedAssistantWhichThenGetsTheChanges() throws Exception {
+        Process mcp = start("mcp", "mcp", "-node=ann");
+        call(mcp, 1, "task_add", "{\"title\":\"Design the schema\"}");
+        awaitLast("mcp", "ready.*");
+        signal(mcp, "STOP");
+        String shown = tasks(0);
+        assertTrue(shown.contains("Design the schema") && shown.contains("'ann' runs in this project"), shown);
+        tasks(0, "cancel", shown.replaceFirst("(?s).*\\b(t\\w{7})  ready.*", "$1"));
+        call(mcp, 2, "claim", "{}");
+        signal(mcp, "CONT");
+        awaitLast("mcp", "every task is done or cancelled.*");
+    }
+
+    private static void signal(Process process, String name) throws IOException, InterruptedException {
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
+                        .start()
+                        .waitFor());
     }
 
     /** Waits until the last line that tells of a task, or answers a call, ends so. */
@@ -119,7 +198,7 @@ class TasksCommandTest {
 
     private String[] inProject(List<String> arguments) {
         List<String> all = new ArrayList<>(arguments);
-        all.addAll(List.of("-project=" + project, "-data-dir=" + project.resolve("data")));
+        all.addAll(List.of("-project=" + project.resolve(folder), "-data-dir=" + project.resolve("data")));
         return all.toArray(String[]::new);
     }
 }

@@ -7,6 +7,7 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import java.io.IOException;
 import java.util.Base64;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -14,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Carries MCP as Streamable HTTP: one message in each POST, answered with JSON. It needs no sessions and no event streams. */
+/** Carries MCP as Streamable HTTP: one message or batch in each POST, answered with JSON. It needs no sessions and no event streams. */
 public final class HttpTransport {
     private static final String VERSION_HEADER = "MCP-Protocol-Version";
     private static final String BASE64_START = "=?base64?";
@@ -41,7 +42,12 @@ public final class HttpTransport {
             return;
         }
         try {
-            serve(call, Request.parse(body));
+            Envelope envelope = Envelope.parse(body);
+            if (envelope.isBatch()) {
+                serveBatch(call, envelope);
+            } else {
+                serve(call, envelope.requests().get(0));
+            }
         } catch (Request.Malformed e) {
             send(call, 400, e.response);
         }
@@ -62,12 +68,7 @@ public final class HttpTransport {
         }
         CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
         CompletableFuture<Response> answer = server.answer(request, cancelled);
-        try {
-            while (!isDone(answer)) {
-                call.response().checkClient();
-            }
-        } catch (IOException hungUp) {
-            cancelled.complete(true);
+        if (!await(call, answer, cancelled)) {
             return;
         }
         int code = answer.get().errorCode();
@@ -75,7 +76,42 @@ public final class HttpTransport {
         send(call, code == 0 || !stateless ? 200 : code == RpcError.METHOD_NOT_FOUND ? 404 : 400, answer.get());
     }
 
-    private static boolean isDone(CompletableFuture<Response> answer) throws InterruptedException, ExecutionException {
+    private void serveBatch(Call call, Envelope batch)
+            throws IOException, InterruptedException, ExecutionException, Request.Malformed {
+        String version = call.header(VERSION_HEADER);
+        if (version != null && !version.equals(McpServer.WITH_BATCHES)) {
+            throw new Request.Malformed(
+                    null,
+                    RpcError.INVALID_REQUEST,
+                    "Only revision " + McpServer.WITH_BATCHES + " has batches: send one message at a time");
+        }
+        CompletableFuture<Boolean> cancelled = new CompletableFuture<>();
+        List<CompletableFuture<Response>> answers = batch.requests().stream()
+                .filter(request -> request.id() != null)
+                .map(request -> server.answer(request, cancelled))
+                .toList();
+        if (await(call, CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0])), cancelled)) {
+            byte[] reply =
+                    batch.reply(answers.stream().map(CompletableFuture::join).toList());
+            call.response().send(reply.length == 0 ? 202 : 200, Route.JSON, reply);
+        }
+    }
+
+    /** Returns false, and cancels the work, if the client hangs up before the answer is there. */
+    private static boolean await(Call call, CompletableFuture<?> answer, CompletableFuture<Boolean> cancelled)
+            throws InterruptedException, ExecutionException {
+        try {
+            while (!isDone(answer)) {
+                call.response().checkClient();
+            }
+            return true;
+        } catch (IOException hungUp) {
+            cancelled.complete(true);
+            return false;
+        }
+    }
+
+    private static boolean isDone(CompletableFuture<?> answer) throws InterruptedException, ExecutionException {
         try {
             answer.get(HANG_UP_MILLIS, TimeUnit.MILLISECONDS);
             return true;

@@ -3,7 +3,6 @@ package dev.hearsay.agent.mcp;
 import static dev.hearsay.agent.lean.JsonValues.fields;
 
 import dev.hearsay.agent.lean.JsonValues;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,17 +36,7 @@ record Request(@Nullable Object id, String method, Map<?, ?> params, boolean isS
                 null, RpcError.INVALID_REQUEST, "The message was dropped: it has more than " + MAX_BYTES + " bytes");
     }
 
-    static Request parse(byte[] bytes) throws Malformed {
-        Object json;
-        try {
-            json = JsonValues.read(bytes);
-        } catch (IllegalArgumentException e) {
-            throw new Malformed(null, RpcError.PARSE_ERROR, "The message is not JSON: " + e.getMessage());
-        }
-        if (json instanceof List) {
-            throw new Malformed(
-                    null, RpcError.INVALID_REQUEST, "Batches are not supported: send one message at a time");
-        }
+    static Request of(Object json) throws Malformed {
         Map<?, ?> message = fields(json);
         Object id = message.get("id");
         if (id != null && !(id instanceof String || id instanceof Number)) {

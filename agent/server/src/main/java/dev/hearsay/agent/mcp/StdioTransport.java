@@ -1,5 +1,7 @@
 package dev.hearsay.agent.mcp;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.hearsay.agent.DaemonThreads;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -8,6 +10,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -16,7 +20,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Carries MCP over a pair of streams, one message on each line. Requests run side by side, so a {@code wait} holds up
+ * Carries MCP over a pair of streams, one message or batch on each line. Requests run side by side, so a {@code wait} holds up
  * nothing. A thread of its own writes the responses: a client that stops reading must not stop the board.
  */
 public final class StdioTransport {
@@ -72,46 +76,67 @@ public final class StdioTransport {
                 throw Request.tooLong();
             }
             if (!new String(line, StandardCharsets.UTF_8).replace('\uFEFF', ' ').isBlank()) {
-                take(Request.parse(line));
+                take(Envelope.parse(line));
             }
         } catch (Request.Malformed e) {
             room.acquire();
-            writer.execute(() -> write(e.response, true));
+            writer.execute(() -> write(e.response.bytes(), 1));
         }
     }
 
-    private void take(Request request) throws InterruptedException, Request.Malformed {
-        Object id = request.id();
-        if (id == null) {
-            Object target = request.params().get("requestId");
-            Open call = target == null || !request.method().equals("notifications/cancelled") ? null : open.get(target);
-            if (call != null) {
-                call.cancelled.complete(true);
-            }
+    private void take(Envelope envelope) throws InterruptedException {
+        List<Request> calls = envelope.requests().stream()
+                .filter(request -> request.id() != null)
+                .toList();
+        int permits = calls.size() + envelope.errors().size();
+        room.acquire(permits);
+        List<CompletableFuture<Optional<Response>>> answers =
+                calls.stream().map(this::start).toList();
+        envelope.requests().stream().filter(request -> request.id() == null).forEach(this::onNotification);
+        if (permits == 0) {
             return;
         }
+        var unused = CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
+                .thenRunAsync(
+                        () -> write(
+                                envelope.reply(answers.stream()
+                                        .flatMap(answer -> answer.join().stream())
+                                        .toList()),
+                                permits),
+                        writer);
+    }
+
+    private void onNotification(Request notification) {
+        Object target = notification.params().get("requestId");
+        Open call =
+                target == null || !notification.method().equals("notifications/cancelled") ? null : open.get(target);
+        if (call != null) {
+            call.cancelled.complete(true);
+        }
+    }
+
+    /** Completes with the response, or without one if the client has cancelled the request. */
+    private CompletableFuture<Optional<Response>> start(Request request) {
+        Object id = Objects.requireNonNull(request.id());
         Open call = new Open(
                 new CompletableFuture<>(),
                 Tool.WAIT.text().equals(request.params().get("name")));
         if (open.putIfAbsent(id, call) != null) {
-            throw new Request.Malformed(id, RpcError.INVALID_REQUEST, "A request with this id is still open");
+            return completedFuture(Optional.of(
+                    Response.of(id, new RpcError(RpcError.INVALID_REQUEST, "A request with this id is still open"))));
         }
-        room.acquire();
-        var unused = server.answer(request, call.cancelled)
-                .thenAcceptAsync(
-                        response -> {
-                            open.remove(id);
-                            write(response, !call.cancelled.isDone());
-                        },
-                        writer);
+        return server.answer(request, call.cancelled).thenApply(response -> {
+            open.remove(id);
+            return call.cancelled.isDone() ? Optional.empty() : Optional.of(response);
+        });
     }
 
-    private void write(Response response, boolean wanted) {
-        if (wanted) {
-            out.writeBytes(response.bytes());
+    private void write(byte[] reply, int permits) {
+        if (reply.length > 0) {
+            out.writeBytes(reply);
             out.write('\n');
             out.flush();
         }
-        room.release();
+        room.release(permits);
     }
 }

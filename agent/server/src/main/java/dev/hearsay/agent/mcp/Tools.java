@@ -8,15 +8,15 @@ import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.lean.JsonValues;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.agent.tasks.Refusal;
+import dev.hearsay.agent.tasks.Task;
+import dev.hearsay.agent.tasks.Texts;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,22 +27,36 @@ public final class Tools {
     /** The longest wait. The TypeScript client gives up after 60 s. */
     private static final int MAX_WAIT_SECONDS = 50;
 
+    /** A result that announces a failure, which must not count as success by default. */
+    private static final Pattern SOUNDS_FAILED = Pattern.compile(
+            "[^\\p{L}\\p{N}]*((FAILED|FAILURE|BLOCKED|CANCELL?ED)\\b|(?i:(fail|failed|failure|error|blocked|cancell?ed)\\s*([:,!]|[.-]?$|[.-] )|failed to ))");
+
+    private enum Outcome {
+        DONE,
+        FAILED,
+        GIVE_BACK
+    }
+
     private final CompletableFuture<Board> board;
-    private final UnaryOperator<String> paths;
+
     private final boolean readOnly;
 
     /** Requests that wait for the board resume in any order, and only the first may name its client. */
-    private final AtomicReference<@Nullable String> firstClient = new AtomicReference<>();
+    private final CompletableFuture<String> firstClient = new CompletableFuture<>();
 
-    /**
-     * Offers a board. Calls wait until it is there, so a client can connect while the member still starts.
-     *
-     * @param paths rewrites a path that a model gives as one relative to the project's root, if it can
-     */
-    public Tools(CompletableFuture<Board> board, UnaryOperator<String> paths, boolean readOnly) {
+    /** Offers a board. Calls wait until it is there, so a client can connect while the member still starts. */
+    public Tools(CompletableFuture<Board> board, boolean readOnly) {
         this.board = board;
-        this.paths = paths;
         this.readOnly = readOnly;
+    }
+
+    /** Completes with what the first client calls itself, which may be empty. */
+    public CompletableFuture<String> client() {
+        return firstClient.copy();
+    }
+
+    List<Map<String, Object>> definitions() {
+        return offered().stream().map(tool -> tool.definition(readOnly)).toList();
     }
 
     List<Tool> offered() {
@@ -53,7 +67,8 @@ public final class Tools {
 
     /** Lists this member among the assistants, as soon as the board is there. */
     CompletableFuture<Board> introduce(String client) {
-        String first = Objects.requireNonNullElse(firstClient.compareAndExchange(null, client), client);
+        firstClient.complete(client);
+        String first = firstClient.join();
         return readOnly
                 ? board
                 : board.thenCompose(open -> open.introduce(first).thenApply(done -> open));
@@ -69,8 +84,29 @@ public final class Tools {
         return introduce(client)
                 .thenCompose(open -> run(open, tool, tool.arguments(arguments), cancelled)
                         .thenCompose(report -> withUnread(open, report)))
+                .thenCompose(report -> tool.reads() || tool == Tool.CLAIM || tool == Tool.WAIT
+                        ? withWarnings(report)
+                        : completedFuture(report))
                 .thenApply(report -> result(new String(JsonValues.write(report), UTF_8), false))
-                .exceptionally(failure -> result(explain(failure, cancelled), true));
+                .exceptionallyCompose(failure -> warnings()
+                        .thenApply(all -> result(
+                                explain(failure, cancelled)
+                                        + all.stream()
+                                                .map(one -> " Warning: " + one)
+                                                .collect(Collectors.joining()),
+                                true)));
+    }
+
+    /** "There is no such note" and "no task is ready" may only be true of the part of the board that this member has. */
+    private CompletableFuture<List<String>> warnings() {
+        return board.thenCompose(Board::warnings).exceptionally(failure -> List.of());
+    }
+
+    private CompletableFuture<Map<String, Object>> withWarnings(Map<String, Object> report) {
+        return warnings().thenApply(all -> {
+            report.putAll(object("warnings", Reports.orNull(all)));
+            return report;
+        });
     }
 
     private CompletableFuture<Map<String, Object>> withUnread(Board open, Map<String, Object> report) {
@@ -107,7 +143,7 @@ public final class Tools {
             case TASK_ADD -> add(open, given);
             case CLAIM -> claim(open, given, cancelled);
             case RELEASE -> release(open, given);
-            case SEND -> open.send(given.text("text"), given.text("to")).thenApply(count -> object("sent_to", count));
+            case SEND -> open.send(given.text("text"), given.text("to")).thenApply(Reports::sent);
             case WAIT -> {
                 int seconds = Math.min(MAX_WAIT_SECONDS, given.number("seconds", MAX_WAIT_SECONDS));
                 CompletableFuture<Board.News> news = open.await(Duration.ofSeconds(seconds));
@@ -120,8 +156,8 @@ public final class Tools {
                         : open.note(given.text("key")).thenApply(Reports::note);
             case NOTE_WRITE ->
                 open.writeNote(given.text("key"), given.text("text"))
-                        .thenApply(
-                                done -> object(given.text("text").isEmpty() ? "deleted" : "saved", given.text("key")));
+                        .thenApply(note -> Reports.written(
+                                given.text("key"), given.text("text").isEmpty(), note));
         };
     }
 
@@ -129,8 +165,9 @@ public final class Tools {
         String task = given.text("task");
         String list = given.text("list");
         int skip = given.number("skip", 0);
-        if (!list.isBlank() ? !task.isBlank() : skip > 0) {
-            throw new Refusal("Give either task or list, and skip only with list.");
+        String search = given.text("search");
+        if ((!task.isBlank() && !(list + search).isBlank()) || (list.isBlank() && skip > 0)) {
+            throw new Refusal("Give task without list and search, and skip only with list.");
         }
         if (readOnly && !given.text("doing").isEmpty()) {
             throw new Refusal("This server is read-only. Call status without doing.");
@@ -140,57 +177,111 @@ public final class Tools {
         return told.thenCompose(done -> !task.isBlank()
                 ? open.detail(task).thenApply(Reports::detail)
                 : open.overview()
+                        .thenApply(all -> all.search(search))
                         .thenApply(all ->
                                 list.isBlank() ? Reports.status(open.self(), all) : Reports.list(list, skip, all)));
     }
 
     private static CompletableFuture<Map<String, Object>> add(Board open, Arguments given) {
         String task = given.text("task");
-        return (task.isBlank()
-                        ? open.add(given.text("title"), given.texts("after"))
-                        : open.change(task, given.text("title"), given.texts("after")))
-                .thenCompose(open::detail)
-                .thenApply(added -> object(
-                        "task", added.task().id(), "stage", added.task().stage().text()));
-    }
-
-    private CompletableFuture<Map<String, Object>> claim(Board open, Arguments given, CompletableFuture<?> cancelled) {
-        return open.claim(given.text("task"), paths(given)).thenCompose(claimed -> {
-            if (cancelled.isDone() && !claimed.task().isEmpty()) {
-                // The model never learns that it has the task.
-                return open.release(claimed.task(), List.of()).thenApply(released -> object());
+        Board.Fields fields = new Board.Fields(
+                Reports.orNull(given.text("title")),
+                given.isSet("after") ? given.texts("after") : null,
+                Task.Priority.parse(given.text("priority")));
+        CompletableFuture<String> written;
+        if (given.isSet("action")) {
+            if (task.isBlank() || !fields.isEmpty()) {
+                throw new Refusal("action goes with task and reason only. Change other fields in a call of their own.");
             }
-            CompletableFuture<Map<String, Object>> task = claimed.task().isEmpty()
-                    ? completedFuture(object())
-                    : open.detail(claimed.task()).thenApply(Reports::detail);
-            return task.thenApply(report -> {
-                report.putAll(object("paths", Reports.orNull(claimed.paths()), "agreed", claimed.agreed()));
-                return report;
-            });
+            written = open.steer(
+                            task,
+                            Texts.choice("action", given.text("action"), Board.Action.values()),
+                            given.text("reason"))
+                    .thenApply(done -> task);
+        } else if (given.isSet("reason")) {
+            throw new Refusal("reason goes with action. Give action too, or leave reason out.");
+        } else if (task.isBlank() && !given.has("title")) {
+            throw new Refusal("task_add needs the argument title, or task to change one. Call it again with that.");
+        } else {
+            written = task.isBlank() ? open.add(fields) : open.edit(task, fields);
+        }
+        return written.thenCompose(open::detail).thenCompose(detail -> {
+            Map<String, Object> report = Reports.changed(detail.task());
+            return detail.task().stage().isClosed()
+                    ? withDependants(open, detail.task().id(), report)
+                    : completedFuture(report);
         });
     }
 
-    private CompletableFuture<Map<String, Object>> release(Board open, Arguments given) {
-        String task = given.text("task");
-        List<String> named = paths(given);
-        boolean finishes = !given.text("result").isEmpty();
-        if (task.isBlank() && (finishes || named.isEmpty())) {
-            throw new Refusal(finishes ? "A result needs its task. Give task too." : "Give task, paths or both.");
-        }
-        return (finishes ? open.finish(task, given.text("result"), named) : open.release(task, named))
-                .thenCompose(freed -> open.claimedPaths()
-                        .thenApply(kept -> object(
-                                finishes ? "done" : "released",
-                                Reports.orNull(freed.task()),
-                                "agreed",
-                                finishes ? freed.agreed() : null,
-                                "released_paths",
-                                freed.paths().isEmpty() ? null : freed.paths().size(),
-                                "still_claimed",
-                                Reports.orNull(Reports.few(kept)))));
+    private static CompletableFuture<Map<String, Object>> withDependants(
+            Board open, String id, Map<String, Object> report) {
+        return open.overview().thenApply(all -> {
+            report.putAll(Reports.stopped(all.dependants(id)));
+            return report;
+        });
     }
 
-    private List<String> paths(Arguments given) {
-        return given.texts("paths").stream().map(paths).toList();
+    private static CompletableFuture<Map<String, Object>> claim(
+            Board open, Arguments given, CompletableFuture<?> cancelled) {
+        List<String> paths = given.texts("paths");
+        return open.claim(given.text("task"), paths).thenCompose(claimed -> {
+            boolean newTask = !claimed.task().isEmpty() && !claimed.heldBefore();
+            if (cancelled.isDone() && newTask) {
+                // The model never learns that it has the task.
+                return open.release(claimed.task(), "The client cancelled its claim before any work began.", List.of())
+                        .thenApply(released -> object());
+            }
+            CompletableFuture<Map<String, Object>> task = newTask
+                    ? open.detail(claimed.task()).thenApply(Reports::begun)
+                    : completedFuture(object("task", Reports.orNull(claimed.task())));
+            return task.thenCombine(
+                    open.missing(paths), (report, missing) -> Reports.claimed(report, claimed, missing));
+        });
+    }
+
+    private static CompletableFuture<Map<String, Object>> release(Board open, Arguments given) {
+        String task = given.text("task");
+        String result = given.text("result");
+        List<String> named = given.texts("paths");
+        if (task.isBlank() && (given.isSet("result") || given.isSet("outcome"))) {
+            throw new Refusal("A result or outcome needs its task. Give task too.");
+        }
+        if (task.isBlank() && named.isEmpty()) {
+            throw new Refusal("Give task, paths or both.");
+        }
+        Outcome outcome = outcome(given);
+        CompletableFuture<Board.Claimed> ended = switch (outcome) {
+            case DONE -> open.finish(task, result, named);
+            case FAILED -> open.fail(task, result, named);
+            case GIVE_BACK -> open.release(task, result, named);
+        };
+        return ended.thenCompose(freed -> open.claimedPaths().thenCompose(kept -> {
+            Map<String, Object> report = object(
+                    outcome == Outcome.GIVE_BACK ? "released" : Texts.word(outcome),
+                    Reports.orNull(freed.task()),
+                    "agreed",
+                    outcome == Outcome.DONE ? freed.agreed() : null,
+                    "released_paths",
+                    freed.paths().isEmpty() ? null : freed.paths().size(),
+                    "still_claimed",
+                    Reports.orNull(Reports.few(kept)));
+            return outcome == Outcome.FAILED ? withDependants(open, freed.task(), report) : completedFuture(report);
+        }));
+    }
+
+    private static Outcome outcome(Arguments given) {
+        String result = given.text("result");
+        if (!given.isSet("outcome")) {
+            if (SOUNDS_FAILED.matcher(result).lookingAt()) {
+                throw new Refusal(
+                        "This result reads like a failure, so nothing was released. Call release again with outcome: failed, give_back, or done if the tasks after it may start.");
+            }
+            return result.isEmpty() ? Outcome.GIVE_BACK : Outcome.DONE;
+        }
+        Outcome outcome = Texts.choice("outcome", given.text("outcome"), Outcome.values());
+        if (outcome != Outcome.GIVE_BACK && result.isBlank()) {
+            throw new Refusal("This outcome needs result. Say there what you did, or why it failed.");
+        }
+        return outcome;
     }
 }

@@ -1,11 +1,16 @@
 package dev.hearsay.agent.project;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.hearsay.agent.project.ProjectFolder.Sibling;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +18,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,14 +41,31 @@ final class Meeting {
     private final List<Sibling> siblings;
     private final List<String> seeds;
 
-    Meeting(Cluster cluster, ProjectFolder folder, List<Sibling> siblings, List<String> seeds) {
+    /** The processes that this one has started without, and whose stores it has read instead. */
+    private final List<Sibling> copied;
+
+    private List<Sibling> silent = List.of();
+
+    /** How the seeds have last answered; null until they were asked. */
+    private volatile @Nullable JoinResult lastAsked;
+
+    private volatile boolean hasState;
+
+    Meeting(Cluster cluster, ProjectFolder folder, List<Sibling> siblings, List<Sibling> copied, List<String> seeds) {
         this.cluster = cluster;
         this.folder = folder;
-        this.siblings = siblings;
+        this.siblings =
+                siblings.stream().filter(sibling -> !copied.contains(sibling)).toList();
+        this.copied = copied;
         this.seeds = seeds;
     }
 
-    /** Returns false if one of the processes has ended before this one had its state. */
+    /** Returns the processes that {@link #await} has given up on. */
+    List<Sibling> silent() {
+        return silent;
+    }
+
+    /** Returns false if this process lacks the state of another, which has ended meanwhile or is {@linkplain #silent silent}. */
     boolean await() throws IOException, InterruptedException {
         long start = System.nanoTime();
         Map<Sibling, CompletableFuture<Void>> pending = new LinkedHashMap<>();
@@ -56,12 +80,9 @@ final class Meeting {
             }
             boolean writtenOff = pending.size() < siblings.size()
                     && pending.keySet().stream().noneMatch(this::isLive);
-            if (System.nanoTime() - start > (writtenOff ? SHORT_PATIENCE : PATIENCE).toNanos()) {
-                pending.keySet()
-                        .forEach(silent -> LOG.warn(
-                                "'{}' runs in this project but does not answer. Until it does, its claims do not count",
-                                silent.name()));
-                break;
+            if (!pending.isEmpty() && System.nanoTime() - start > (writtenOff ? SHORT_PATIENCE : PATIENCE).toNanos()) {
+                silent = List.copyOf(pending.keySet());
+                return false;
             }
             pending.replaceAll((sibling, meeting) -> meeting.isCompletedExceptionally() ? meet(sibling) : meeting);
         }
@@ -69,12 +90,16 @@ final class Meeting {
         return true;
     }
 
-    /** A join begins a comparison, and one that is asked for meanwhile would wait for the next tick. So that ends first. */
     private CompletableFuture<Void> meet(Sibling sibling) {
-        return cluster.join(sibling.address())
+        return meet(sibling.name(), sibling.address());
+    }
+
+    /** A join begins a comparison, and one that is asked for meanwhile would wait for the next tick. So that ends first. */
+    CompletableFuture<Void> meet(String name, String address) {
+        return cluster.join(address)
                 .thenApply(JoinResult::orThrow)
                 .thenCompose(joined -> cluster.state().caughtUp())
-                .thenCompose(first -> cluster.state().caughtUp(sibling.name()));
+                .thenCompose(first -> cluster.state().caughtUp(name));
     }
 
     /** Returns whether all have succeeded within that time. If not, the time has passed. */
@@ -96,38 +121,83 @@ final class Meeting {
         if (seeds.isEmpty()) {
             return;
         }
+        CompletableFuture<Void> caughtUp = cluster.state().caughtUp().thenRun(() -> hasState = true);
+        CompletableFuture<JoinResult> first = new CompletableFuture<>();
+        cluster.seeds(new Seeds(seeds, Seeds.WHILE_ALONE, false, result -> {
+            lastAsked = result;
+            first.complete(result);
+        }));
         try {
-            if (siblings.isEmpty()) {
-                cluster.join(seeds)
-                        .thenCompose(result ->
-                                result.onlySelf() ? CompletableFuture.completedFuture(null) : caughtUp(result))
-                        .get(SEED_PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            }
+            first.thenCompose(result -> result.contacted() > 0 ? caughtUp : completedFuture(null))
+                    .get((siblings.isEmpty() ? SEED_PATIENCE : SHORT_PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn(
-                    "Working apart from {} until it answers: {}",
-                    String.join(", ", seeds),
-                    e.getCause() == null ? "no answer in time" : e.getCause().getMessage());
+            LOG.debug("Starting without the state of the seeds", e);
         }
-        cluster.seeds(Seeds.of(seeds.toArray(new String[0])));
     }
 
-    private CompletableFuture<Void> caughtUp(JoinResult result) {
-        result.orThrow();
-        return cluster.state().caughtUp();
+    /** Names the processes and seeds that this one works apart from. */
+    List<String> warnings() throws IOException {
+        List<String> all = new ArrayList<>();
+        for (Sibling sibling : apart()) {
+            all.add(
+                    "'" + sibling.name()
+                            + "' runs in this project but does not answer, as after Ctrl-Z. The board has what it stored earlier, but its claims do not count until it answers.");
+        }
+        JoinResult asked = lastAsked;
+        String unreached = asked == null
+                ? String.join(", ", seeds)
+                : new JoinResult(asked.seeds().stream()
+                                .filter(seed -> asked.seeds().stream()
+                                        .noneMatch(any -> any.seed().equals(seed.seed()) && isReached(any)))
+                                .toList())
+                        .failures();
+        if (!unreached.isEmpty()) {
+            all.add("Cannot reach " + unreached
+                    + ". Tasks, notes and claims from there may be missing. Hearsay keeps trying.");
+        } else if (asked != null && asked.contacted() > 0 && !hasState) {
+            all.add("The board is still arriving from " + String.join(", ", seeds) + ". Look again in a moment.");
+        }
+        return all;
     }
 
-    /** Joins the processes that run but are not members, such as one that was suspended while this one started. */
-    void rejoin() {
-        try {
-            for (Sibling sibling : folder.others()) {
-                if (!isLive(sibling)) {
-                    var unused = cluster.join(sibling.address());
-                }
-            }
-        } catch (IOException e) {
-            LOG.warn("Cannot look for the project's other processes", e);
-        }
+    private boolean isReached(JoinResult.Seed seed) {
+        return seed.joined()
+                || seed.self()
+                || cluster.members().stream()
+                        .anyMatch(member -> member.status().live()
+                                && HostPort.of(member.address()).toString().equals(seed.address()));
+    }
+
+    private boolean isSilent(Sibling sibling) {
+        return !isLive(sibling) && (copied.contains(sibling) || sibling.isSuspended() || hasFailed(sibling));
+    }
+
+    private boolean hasFailed(Sibling sibling) {
+        return cluster.member(sibling.name())
+                .filter(member -> member.status() == ClusterMember.Status.FAILED
+                        && sibling.listensAt(member.address().getPort()))
+                .isPresent();
+    }
+
+    /**
+     * Joins the processes that run but are not members, such as one that started while this one was suspended. A silent one
+     * is left to do that itself, because a member that is alone gets no claim while its join hangs.
+     */
+    void rejoin() throws IOException {
+        var unused = meetAll(sibling -> !isLive(sibling));
+    }
+
+    /** Fetches the state of the chosen processes, except silent ones. */
+    CompletableFuture<Void> meetAll(Predicate<Sibling> chosen) throws IOException {
+        return CompletableFuture.allOf(folder.others().stream()
+                .filter(sibling -> chosen.test(sibling) && !isSilent(sibling))
+                .map(this::meet)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns the processes that miss what this one writes. */
+    List<Sibling> apart() throws IOException {
+        return folder.others().stream().filter(this::isSilent).toList();
     }
 
     private boolean isLive(Sibling sibling) {

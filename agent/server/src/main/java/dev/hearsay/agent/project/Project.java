@@ -1,14 +1,14 @@
 package dev.hearsay.agent.project;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import dev.hearsay.wire.Sha256;
+import dev.hearsay.agent.tasks.Texts;
+import dev.hearsay.agent.tasks.Workspace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Locale;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The project that a folder belongs to: its Git repository, or else the folder itself. This reads Git's files, as
@@ -17,7 +17,7 @@ import java.util.Locale;
  * @param root the top of this working tree
  * @param identity what all worktrees of the project have in common
  */
-public record Project(Path root, Path identity) {
+public record Project(Path root, Path identity) implements Workspace {
     private static final String GITDIR = "gitdir:";
     private static final int MAX_LABEL = 16;
 
@@ -48,8 +48,7 @@ public record Project(Path root, Path identity) {
 
     /** Returns the name of the project's folder in the state directory. It is part of the stored format. */
     String folderName() {
-        byte[] hash = Sha256.of(identity.toString().getBytes(UTF_8));
-        return label(identity) + "-" + HexFormat.of().formatHex(hash, 0, 8);
+        return label(identity) + "-" + Texts.hash(identity.toString());
     }
 
     /** Returns a short word for this working tree. */
@@ -68,24 +67,56 @@ public record Project(Path root, Path identity) {
         return word.isEmpty() ? "project" : word;
     }
 
-    /**
-     * Returns a path relative to the root, after following the symbolic links in it. A path outside the project comes back
-     * as an absolute one, and text that is no path unchanged.
-     */
+    /** Follows symbolic links. A path outside the project comes back as an absolute one, and text that is no path unchanged. */
+    @Override
     public String relative(String text) {
         try {
             if (text.isBlank() || text.startsWith("~/")) {
                 return text;
             }
-            Path path = root.resolve(text.strip().replace('\\', '/')).normalize();
-            Path existing = path;
-            while (existing.getParent() != null && !Files.exists(existing)) {
-                existing = existing.getParent();
-            }
-            Path real = existing.toRealPath().resolve(existing.relativize(path));
-            return real.startsWith(root) ? "./" + root.relativize(real) : real.toString();
+            Path real = real(text);
+            Path top = top(real);
+            return top == null ? real.toString() : "./" + top.relativize(real);
         } catch (InvalidPathException | IOException e) {
             return text;
         }
+    }
+
+    @Override
+    public String worktree(String text) {
+        try {
+            return Objects.toString(top(real(text)), "");
+        } catch (InvalidPathException | IOException e) {
+            return "";
+        }
+    }
+
+    @Override
+    public Found find(String text) {
+        try {
+            Path path = root.resolve(text).normalize();
+            return Files.isDirectory(path) ? Found.FOLDER : Files.exists(path) ? Found.FILE : Found.NOTHING;
+        } catch (InvalidPathException e) {
+            return Found.UNKNOWN;
+        }
+    }
+
+    private Path real(String text) throws IOException {
+        Path path = root.resolve(text.strip().replace('\\', '/')).normalize();
+        Path existing = path;
+        while (existing.getParent() != null && !Files.exists(existing)) {
+            existing = existing.getParent();
+        }
+        return existing.toRealPath().resolve(existing.relativize(path));
+    }
+
+    /** Returns the innermost worktree of this project that contains a real path, or null. It passes over submodules. */
+    private @Nullable Path top(Path real) throws IOException {
+        for (Path top = real; top != null; top = top.getParent()) {
+            if (top.equals(root) || (Files.exists(top.resolve(".git")) && of(top).equals(new Project(top, identity)))) {
+                return top;
+            }
+        }
+        return null;
     }
 }

@@ -14,9 +14,11 @@ import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * locks          empty. Byte 0 is locked while a process starts, and byte N while slot N is in use
  * N.state        the state store of slot N
  * N.json         how to join the process in slot N; meaningless while the slot is free
+ * N.behind       empty; others have written while the process in slot N did not answer
+ * N.copy*        for a moment, copies of other stores that slot N reads
+ * *.name         empty; see {@link StableName}
  * </pre>
  */
 final class ProjectFolder implements AutoCloseable {
@@ -46,14 +51,31 @@ final class ProjectFolder implements AutoCloseable {
     private static final int KEY_BYTES = 32;
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
     private static final int LOCK_RETRY_MILLIS = 20;
+    private static final int COPY_ATTEMPTS = 10;
+    private static final String ABOUT = "project.json";
 
     /**
      * Another running process of the project.
      *
      * @param address where processes on this machine join it
      * @param flags its network settings
+     * @param pid its process id; 0 if it runs release 0.3
      */
-    record Sibling(String name, String address, Map<Setting, List<String>> flags) {}
+    record Sibling(int slot, String name, String address, Map<Setting, List<String>> flags, long pid) {
+        boolean listensAt(int port) {
+            return address.endsWith(":" + port);
+        }
+
+        /** Returns whether Linux says that it is stopped. Elsewhere only its silence tells. */
+        boolean isSuspended() {
+            try {
+                return Files.readString(Path.of("/proc", Long.toString(pid), "status"))
+                        .contains("\nState:\tT");
+            } catch (IOException e) {
+                return false;
+            }
+        }
+    }
 
     private final Path folder;
     private final FileChannel locks;
@@ -92,24 +114,35 @@ final class ProjectFolder implements AutoCloseable {
         return turn;
     }
 
+    /** Takes the turn if it is free; null otherwise. */
+    @Nullable FileLock tryTurn() throws IOException {
+        return tryLock(0);
+    }
+
     private @Nullable FileLock tryLock(int position) throws IOException {
         return FileLocks.tryLock(locks, position, 1);
     }
 
     /** Checks the folder's version, and makes what is missing. Call it during the turn. */
     void prepare(Project project) throws IOException {
-        Path about = folder.resolve("project.json");
-        if (Files.notExists(about)) {
-            save(about, object("v", VERSION, "path", project.identity().toString()));
-        } else if (!(read(about).get("v") instanceof Integer version) || version != VERSION) {
+        Path about = folder.resolve(ABOUT);
+        if (Files.exists(about) && !Integer.valueOf(VERSION).equals(read(about).get("v"))) {
             throw new IOException(about + " does not say \"v\": " + VERSION
                     + ". If a later release of Hearsay wrote it, use that release; otherwise delete that file");
+        }
+        if (!project.identity().toString().equals(projectPath(folder))) {
+            save(about, object("v", VERSION, "path", project.identity().toString()));
         }
         if (Files.notExists(keyring())) {
             byte[] key = new byte[KEY_BYTES];
             new SecureRandom().nextBytes(key);
             new KeyringFile(keyring()).save(Keyring.of(GossipKey.of(key)));
         }
+    }
+
+    /** Returns the path of the project that a folder belongs to; empty if it is no such folder. */
+    static String projectPath(Path folder) throws IOException {
+        return read(folder.resolve(ABOUT)).get("path") instanceof String path ? path : "";
     }
 
     Path keyring() {
@@ -127,6 +160,8 @@ final class ProjectFolder implements AutoCloseable {
             }
         }
         Files.deleteIfExists(card(slot));
+        Files.deleteIfExists(behind(slot));
+        deleteCopies();
         for (int other = 1; other <= SLOTS; other++) {
             if (other != slot && Files.exists(store(other))) {
                 try (FileLock free = tryLock(other)) {
@@ -140,11 +175,87 @@ final class ProjectFolder implements AutoCloseable {
         return store(slot);
     }
 
+    /** Merges what a running process has stored into this slot's store, whose node must not run yet. Call it during the turn. */
+    void copyStoreOf(Sibling silent) throws IOException {
+        Path copy = folder.resolve(slot + ".copy");
+        try {
+            for (int attempt = 0; attempt < COPY_ATTEMPTS; attempt++) {
+                Files.copy(store(silent.slot), copy, StandardCopyOption.REPLACE_EXISTING);
+                // A copy that equals the file is what a kill would leave, and a store survives that.
+                if (Files.mismatch(store(silent.slot), copy) < 0) {
+                    StoreMerge.move(copy, store(slot));
+                    return;
+                }
+            }
+        } finally {
+            deleteCopies();
+        }
+        throw new IOException("the board cannot be read: '" + silent.name
+                + "' does not answer, and its store keeps changing. Try again, or end that process");
+    }
+
+    /** Tells a process that does not answer to catch up when it runs again. */
+    void markBehind(Sibling silent) throws IOException {
+        Files.write(behind(silent.slot), new byte[0]);
+    }
+
+    boolean isBehind() {
+        return Files.exists(behind(slot));
+    }
+
+    /** Clears this slot's mark, and returns a merged copy of the free slots' stores. It does not exist if there are none. */
+    @SuppressWarnings("try") // The turn is only held.
+    Path copyFreeStores() throws IOException, InterruptedException {
+        Files.deleteIfExists(behind(slot));
+        Path merged = folder.resolve(slot + ".copy-all");
+        try (FileLock turn = awaitTurn()) {
+            deleteCopies();
+            for (int other = 1; other <= SLOTS; other++) {
+                if (other != slot && Files.exists(store(other)) && !isTaken(other)) {
+                    StoreMerge.move(Files.copy(store(other), folder.resolve(slot + ".copy")), merged);
+                }
+            }
+        }
+        return merged;
+    }
+
+    void deleteCopies() throws IOException {
+        try (DirectoryStream<Path> copies = Files.newDirectoryStream(folder, slot + ".copy*")) {
+            for (Path copy : copies) {
+                Files.deleteIfExists(copy);
+            }
+        }
+    }
+
+    /** Moves the board, the key and the names of another folder here. Call it during both turns, while no process runs in either. */
+    void absorb(ProjectFolder old) throws IOException {
+        Path source = old.takeSlot();
+        if (Files.exists(source)) {
+            StoreMerge.move(source, takeSlot());
+        }
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(old.folder, "{keyring.json,*.name}")) {
+            for (Path file : files) {
+                Files.move(file, folder.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        Files.delete(old.folder.resolve(ABOUT));
+    }
+
     /** Tells later processes how to join this one. Call it during the turn. */
     void announce(String name, String address, Map<Setting, List<String>> flags) throws IOException {
         Map<String, Object> byFlag = object();
         flags.forEach((setting, values) -> byFlag.put(setting.flag(), values));
-        save(card(slot), object("name", name, "address", address, "flags", byFlag));
+        save(
+                card(slot),
+                object(
+                        "name",
+                        name,
+                        "address",
+                        address,
+                        "flags",
+                        byFlag,
+                        "pid",
+                        ProcessHandle.current().pid()));
     }
 
     /** Returns the other processes that run. */
@@ -154,13 +265,14 @@ final class ProjectFolder implements AutoCloseable {
             Map<?, ?> card =
                     other != slot && Files.exists(card(other)) && isTaken(other) ? read(card(other)) : Map.of();
             if (card.get("name") instanceof String name && card.get("address") instanceof String address) {
-                running.add(new Sibling(name, address, flags(fields(card.get("flags")))));
+                long pid = card.get("pid") instanceof Number number ? number.longValue() : 0;
+                running.add(new Sibling(other, name, address, flags(fields(card.get("flags"))), pid));
             }
         }
         return running;
     }
 
-    private boolean isTaken(int other) throws IOException {
+    private synchronized boolean isTaken(int other) throws IOException {
         try (FileLock free = tryLock(other)) {
             return free == null;
         }
@@ -178,6 +290,10 @@ final class ProjectFolder implements AutoCloseable {
 
     private Path store(int number) {
         return folder.resolve(number + ".state");
+    }
+
+    private Path behind(int number) {
+        return folder.resolve(number + ".behind");
     }
 
     private Path card(int number) {

@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,26 +48,54 @@ public final class ProjectMember implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProjectMember.class);
     private static final String LOOPBACK = "127.0.0.1";
-    private static final Duration LEAVE = Duration.ofSeconds(2);
+    static final Duration LEAVE = Duration.ofSeconds(2);
 
-    /** Each process has a name of its own, so those that left are forgotten much sooner than among agents. */
+    /** Each command has a name of its own, so those that left are forgotten much sooner than among agents. */
     private static final Duration REMEMBER_LEFT = Duration.ofMinutes(10);
 
     private static final int REJOIN_SECONDS = 10;
-    private static final int MAX_STARTS = 5;
+    private static final int MAX_STARTS = 20;
 
     private final ProjectFolder folder;
     private final Cluster cluster;
     private final ScheduledExecutorService timer;
     private final Board board;
     private final Meeting meeting;
+    private final CatchUp catchUp;
+    private final SharedPort port;
+    private final @Nullable StableName stableName;
 
-    private ProjectMember(ProjectFolder folder, Cluster cluster, List<Sibling> siblings, List<String> seeds) {
+    /** The silent processes that have been told to catch up. */
+    private volatile List<Sibling> marked = List.of();
+
+    /** @param client the assistant's program, if the member is to keep its name across restarts */
+    private record Options(
+            Path dataDir,
+            Project project,
+            String label,
+            @Nullable String client,
+            Map<Setting, List<String>> flags) {}
+
+    private interface Chore {
+        void run() throws IOException;
+    }
+
+    private ProjectMember(
+            ProjectFolder folder,
+            Cluster cluster,
+            Board board,
+            Meeting meeting,
+            CatchUp catchUp,
+            SharedPort port,
+            @Nullable StableName stableName) {
         this.folder = folder;
         this.cluster = cluster;
         this.timer = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("rejoin"));
-        this.board = Board.open(cluster);
-        this.meeting = new Meeting(cluster, folder, siblings, seeds);
+        this.board = board;
+        this.meeting = meeting;
+        this.catchUp = catchUp;
+        this.port = port;
+        this.stableName = stableName;
     }
 
     /** Returns the folder that has a project's key and tasks. */
@@ -83,44 +112,135 @@ public final class ProjectMember implements AutoCloseable {
      */
     public static ProjectMember start(Path dataDir, Project project, String label, Map<Setting, List<String>> flags)
             throws IOException, ConfigException, InterruptedException {
-        for (int starts = 1; ; starts++) {
-            ProjectMember member = open(folder(dataDir, project), project, label, flags);
+        return start(new Options(dataDir, project, label, null, flags));
+    }
+
+    /** Starts a member likewise, under the name that this client last had in this worktree, unless the flags give one. */
+    public static ProjectMember startAssistant(
+            Path dataDir, Project project, String client, Map<Setting, List<String>> flags)
+            throws IOException, ConfigException, InterruptedException {
+        return start(
+                new Options(dataDir, project, project.label(), flags.containsKey(Setting.NODE) ? null : client, flags));
+    }
+
+    private static ProjectMember start(Options options) throws IOException, ConfigException, InterruptedException {
+        List<Sibling> silent = new ArrayList<>();
+        for (int starts = 0; starts < MAX_STARTS; starts++) {
+            ProjectMember member = open(options, silent);
             boolean met = false;
             try {
-                // If a process ends before it has told what it knows, the next start reads its store.
-                met = member.meeting.await() || starts == MAX_STARTS;
+                // If a process does not tell what it knows, the next start reads its store.
+                met = member.meeting.await();
             } finally {
                 if (!met) {
                     member.close();
                 }
             }
             if (met) {
-                var unused = member.timer.scheduleWithFixedDelay(
-                        member.meeting::rejoin, REJOIN_SECONDS, REJOIN_SECONDS, TimeUnit.SECONDS);
+                member.serve(options.dataDir);
                 return member;
+            }
+            silent.addAll(member.meeting.silent());
+        }
+        throw new IOException("the board cannot be read: in each of " + MAX_STARTS
+                + " attempts, another process of this project ended or did not answer. Try again");
+    }
+
+    private void serve(Path dataDir) {
+        board.warnFrom(empty -> warnings(dataDir, empty));
+        board.holdWritesUntil(catchUp::ifBehind);
+        attempt(this::markSilent);
+        every(REJOIN_SECONDS, () -> {
+            touchName();
+            meeting.rejoin();
+        });
+        every(1, () -> {
+            var unused = catchUp.ifBehind();
+            markSilent();
+            port.inherit();
+        });
+    }
+
+    private void markSilent() throws IOException {
+        List<Sibling> apart = meeting.apart();
+        for (Sibling sibling : apart) {
+            if (!marked.contains(sibling)) {
+                folder.markBehind(sibling);
+            }
+        }
+        marked = apart;
+    }
+
+    private void every(int seconds, Chore chore) {
+        var unused = timer.scheduleWithFixedDelay(() -> attempt(chore), seconds, seconds, TimeUnit.SECONDS);
+    }
+
+    private void attempt(Chore chore) {
+        try {
+            chore.run();
+        } catch (IOException e) {
+            if (!timer.isShutdown()) {
+                LOG.warn("Cannot use the project's folder", e);
             }
         }
     }
 
+    private void touchName() throws IOException {
+        if (stableName != null) {
+            stableName.touch();
+        }
+    }
+
+    private List<String> warnings(Path dataDir, boolean empty) {
+        List<String> all = new ArrayList<>(port.warnings());
+        all.addAll(catchUp.warnings());
+        try {
+            all.addAll(meeting.warnings());
+            all.addAll(empty ? MovedBoards.hint(dataDir) : List.of());
+        } catch (IOException e) {
+            all.add("Cannot tell whether the board is complete: " + e.getMessage());
+        }
+        return all;
+    }
+
     @SuppressWarnings("try") // The turn is only held.
-    private static ProjectMember open(Path path, Project project, String label, Map<Setting, List<String>> given)
+    private static ProjectMember open(Options options, List<Sibling> silent)
             throws IOException, ConfigException, InterruptedException {
+        Project project = options.project;
+        Path path = folder(options.dataDir, project);
         ProjectFolder folder = new ProjectFolder(path);
         try (FileLock turn = folder.awaitTurn()) {
             folder.prepare(project);
             Path store = folder.takeSlot();
             List<Sibling> siblings = folder.others();
-            Map<Setting, List<String>> flags = network(given, siblings, folder);
+            Map<Setting, List<String>> flags = network(options.flags, siblings, folder);
             AgentSettings settings = new ConfigSource(List.of(), flags).read();
-            String name = name(given, label, siblings);
-            HostPort bind = bind(settings, siblings);
+            List<Sibling> copied = siblings.stream()
+                    .filter(sibling -> silent.contains(sibling) || sibling.isSuspended())
+                    .toList();
+            for (Sibling sibling : copied) {
+                folder.copyStoreOf(sibling);
+            }
+            String fresh = name(options.flags, options.label, siblings);
+            StableName stable = options.client == null
+                    ? null
+                    : StableName.take(
+                            path,
+                            project,
+                            options.client,
+                            fresh,
+                            siblings.stream().map(Sibling::name).toList()::contains);
+            String name = stable == null ? fresh : stable.name();
+            SharedPort port = new SharedPort(folder, settings.address(Setting.BIND), name, flags);
+            HostPort bind = port.choose();
             Cluster cluster =
                     builder(settings, bind).name(name).stateStore(store).start();
             try {
-                int port = bind.port() == 0 ? cluster.self().address().getPort() : bind.port();
-                String host = List.of("0.0.0.0", "::").contains(bind.host()) ? LOOPBACK : bind.host();
-                ProjectMember member = new ProjectMember(folder, cluster, siblings, settings.list(Setting.JOIN));
-                folder.announce(name, new HostPort(host, port).toString(), flags);
+                Meeting meeting = new Meeting(cluster, folder, siblings, copied, settings.list(Setting.JOIN));
+                CatchUp catchUp = new CatchUp(folder, meeting, () -> builder(settings, new HostPort(bind.host(), 0)));
+                ProjectMember member = new ProjectMember(
+                        folder, cluster, Board.open(cluster, project), meeting, catchUp, port, stable);
+                port.announce(bind.port() == 0 ? cluster.self().address().getPort() : bind.port());
                 return member;
             } catch (IOException | RuntimeException e) {
                 cluster.close();
@@ -180,13 +300,6 @@ public final class ProjectMember implements AutoCloseable {
         return essence;
     }
 
-    /** All processes of a project get the same flags, so the first has the port, and the others take free ones. */
-    private static HostPort bind(AgentSettings settings, List<Sibling> siblings) {
-        HostPort bind = settings.address(Setting.BIND);
-        boolean taken = siblings.stream().anyMatch(sibling -> sibling.address().endsWith(":" + bind.port()));
-        return taken ? new HostPort(bind.host(), 0) : bind;
-    }
-
     private static Hearsay.Builder builder(AgentSettings settings, HostPort bind) {
         Hearsay.Builder builder = Hearsay.builder()
                 .bind(bind.host(), bind.port())
@@ -212,6 +325,10 @@ public final class ProjectMember implements AutoCloseable {
     /** Releases all claims, leaves the cluster, and frees the slot. */
     @Override
     public void close() {
+        attempt(port::close);
+        attempt(this::touchName);
+        attempt(this::markSilent);
+        List<Sibling> apart = marked;
         board.close();
         // A node that leaves alone would warn that nobody has its state, which here is the usual end.
         if (cluster.members().stream().filter(member -> member.status().live()).count() > 1) {
@@ -222,10 +339,14 @@ public final class ProjectMember implements AutoCloseable {
         }
         cluster.close();
         timer.shutdown();
-        try {
-            folder.close();
+        try (folder) {
+            folder.leaveSlot();
+            // Only now can they read this process's store.
+            for (Sibling sibling : apart) {
+                folder.markBehind(sibling);
+            }
         } catch (IOException e) {
-            LOG.warn("The project's slot stays locked until this process ends", e);
+            LOG.warn("Cannot hand back the project's slot", e);
         }
     }
 }

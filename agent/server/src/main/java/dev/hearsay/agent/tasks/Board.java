@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
@@ -25,9 +24,11 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One member's access to the task board. Tasks, results, notes and messages are shared maps. Who works on a task or a path
@@ -46,20 +47,42 @@ public final class Board implements AutoCloseable {
     public static final int MAX_NOTE_BYTES = 10_000;
 
     private static final int MAX_DOING_BYTES = 200;
-    private static final int MAX_AFTER = 100;
-    private static final int ID_LETTERS = 7;
-    private static final Duration MESSAGE_LIFE = Duration.ofDays(1);
-    private static final Pattern NOTE_KEY = Pattern.compile("[\\p{L}\\p{M}\\p{N}_./:-]{1,60}");
     private static final String CLIENT_FACT = ItemMap.PREFIX + "client";
     private static final String DOING_FACT = ItemMap.PREFIX + "doing";
+    private static final String WHERE_FACT = ItemMap.PREFIX + "where";
 
     /**
      * What was claimed, finished or released.
      *
      * @param task its id; empty for none
      * @param agreed how many members agreed to the claim, this one included
+     * @param heldBefore whether this member already held the task or, without a task, one of the paths
      */
-    public record Claimed(String task, List<String> paths, int agreed) {}
+    public record Claimed(String task, List<String> paths, int agreed, boolean heldBefore) {}
+
+    /** What to write into a task. A field that is null stays as it is. */
+    public record Fields(@Nullable String title, @Nullable List<String> after, Task.@Nullable Priority priority) {
+        /** Returns whether no field is named. */
+        public boolean isEmpty() {
+            return title == null && after == null && priority == null;
+        }
+    }
+
+    /** What anybody may do to a task, whoever holds it. */
+    public enum Action {
+        CANCEL,
+        REOPEN,
+        TAKE_BACK
+    }
+
+    /** Who gets a message, and which of them only when they return. */
+    public record Sent(List<String> to, List<String> absent) {}
+
+    /** A path, a claim that overlaps it, and that claim's holder. */
+    public record HeldPath(String path, String claim, String holder) {}
+
+    /** How many tasks and notes an import has added, and the ids and keys that the board already had. */
+    public record Imported(int tasks, int notes, List<String> skipped) {}
 
     /**
      * What ends a wait. All lists may be empty.
@@ -69,10 +92,11 @@ public final class Board implements AutoCloseable {
      */
     public record News(
             List<Item> messages,
-            List<String> lostTasks,
+            List<Task> lostTasks,
             List<String> lostPaths,
             List<String> freePaths,
-            List<Task> ready) {}
+            List<Task> ready,
+            Outlook outlook) {}
 
     /** A task with its results, and the results of the tasks that come before it, by id. */
     public record Detail(Task task, List<Item> results, Map<String, List<Item>> earlier) {}
@@ -80,52 +104,65 @@ public final class Board implements AutoCloseable {
     private final Cluster cluster;
     private final String self;
     private final ScheduledExecutorService loop;
-    private final Clock clock;
-    private final RandomGenerator random;
+    private final Author author;
     private final TaskGraph graph;
-    private final ItemMap notes;
-    private final ItemMap messages;
+    private final Notes notes;
+    private final Mail mail;
     private final Peers peers;
     private final Inbox inbox;
     private final Work work;
+    private final Plan plan;
     private final List<Cluster.Subscription> subscriptions = new ArrayList<>();
     private final List<CompletableFuture<News>> waiting = new ArrayList<>();
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final AtomicBoolean dirty = new AtomicBoolean();
     private boolean introduced;
-    private long lastStamp;
+    private volatile Warnings warnings = empty -> List.of();
+    private volatile Supplier<CompletableFuture<Void>> upToDate = () -> completedFuture(null);
 
-    private Board(Cluster cluster, ScheduledExecutorService loop, Clock clock, RandomGenerator random) {
+    /** Knows why the board may be incomplete. */
+    @FunctionalInterface
+    public interface Warnings {
+        /** Returns sentences for people and models, given whether the board has no tasks. Runs on the board's thread. */
+        List<String> get(boolean empty);
+    }
+
+    private Board(
+            Cluster cluster, Workspace workspace, ScheduledExecutorService loop, Clock clock, RandomGenerator random) {
         this.cluster = cluster;
         this.self = cluster.self().name();
         this.loop = loop;
-        this.clock = clock;
-        this.random = random;
+        this.author = new Author(self, workspace, clock, random);
         this.graph = new TaskGraph(cluster.state());
-        this.notes = new ItemMap(cluster.state(), "notes");
-        this.messages = new ItemMap(cluster.state(), "messages");
         this.peers = new Peers(cluster, loop);
-        this.inbox = new Inbox(messages, self, this::changed);
-        this.work = new Work(cluster, loop, graph, peers, inbox);
+        this.notes = new Notes(cluster.state(), peers, author);
+        this.mail = new Mail(cluster.state(), peers, author);
+        this.inbox = new Inbox(mail, this::changed);
+        this.work = new Work(cluster, loop, graph, peers, inbox, author);
+        this.plan = new Plan(loop, graph, peers, work, mail, author);
+    }
+
+    /** Opens the board of a node on real sockets that has no access to the project's files. */
+    public static Board open(Cluster cluster) {
+        return open(cluster, Workspace.NONE);
     }
 
     /** Opens the board of a node on real sockets. Its thread ends when it has been idle for a minute. */
-    public static Board open(Cluster cluster) {
+    public static Board open(Cluster cluster, Workspace workspace) {
         ScheduledThreadPoolExecutor loop = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("board"));
         loop.setRemoveOnCancelPolicy(true);
         loop.setKeepAliveTime(1, TimeUnit.MINUTES);
         loop.allowCoreThreadTimeOut(true);
-        return open(cluster, loop, Clock.systemUTC(), new SecureRandom());
+        return new Board(cluster, workspace, loop, Clock.systemUTC(), new SecureRandom()).subscribe();
     }
 
     /** Opens a node's board, of which it may have one. Open it before the node joins, and use it once that has caught up. */
     public static Board open(Cluster cluster, ScheduledExecutorService loop, Clock clock, RandomGenerator random) {
-        Board board = new Board(cluster, loop, clock, random);
-        board.subscribe();
-        return board;
+        return new Board(cluster, Workspace.NONE, loop, clock, random).subscribe();
     }
 
-    private void subscribe() {
+    private Board subscribe() {
+        subscriptions.add(plan.serve(cluster));
         subscriptions.add(peers.serve());
         subscriptions.add(work.serve());
         subscriptions.add(Leases.of(cluster).onClaimsChanged(this::changed));
@@ -144,6 +181,22 @@ public final class Board implements AutoCloseable {
                 changed();
             }
         }));
+        return this;
+    }
+
+    /** Sets where {@link #warnings} come from. */
+    public void warnFrom(Warnings source) {
+        warnings = source;
+    }
+
+    /** Makes each claim and write wait for a future, which is asked for on the caller's thread. */
+    public void holdWritesUntil(Supplier<CompletableFuture<Void>> gate) {
+        upToDate = gate;
+    }
+
+    /** Completes with the reasons why the board may be incomplete. */
+    public CompletableFuture<List<String>> warnings() {
+        return read(() -> warnings.get(graph.isEmpty()));
     }
 
     /** Returns this member's name. */
@@ -152,41 +205,63 @@ public final class Board implements AutoCloseable {
     }
 
     /**
-     * Lists this member among the assistants. Only the first call has an effect.
+     * Lists this member among the assistants. Later calls keep its name on the list of those that get mail.
      *
      * @param client what its program calls itself; may be empty
      */
     public CompletableFuture<Void> introduce(String client) {
         return run(() -> {
-            if (introduced) {
-                return completedFuture(null);
-            }
-            introduced = true;
-            inbox.skipBroadcasts();
-            return peers.replicate(
-                    cluster.state().fact(CLIENT_FACT, Texts.cut(client, 40).getBytes(UTF_8)));
+            // A full disk must not keep an assistant from reading the board.
+            CompletableFuture<Void> registered = mail.register().exceptionally(failure -> null);
+            return CompletableFuture.allOf(registered, appear(client));
         });
+    }
+
+    /** Lists this member for a person, whose name gets no mail once it has ended. */
+    public CompletableFuture<Void> visit() {
+        return run(() -> appear("a person"));
+    }
+
+    private CompletableFuture<Void> appear(String client) {
+        if (introduced) {
+            return completedFuture(null);
+        }
+        introduced = true;
+        mail.skipEarlierBroadcasts();
+        return peers.replicate(CompletableFuture.allOf(
+                cluster.state()
+                        .fact(
+                                WHERE_FACT,
+                                author.workspace.worktree(ProjectPaths.ROOT).getBytes(UTF_8)),
+                cluster.state().fact(CLIENT_FACT, Texts.cut(client, 40).getBytes(UTF_8))));
     }
 
     /** Tells the others what this member does; empty for nothing. */
     public CompletableFuture<Void> doing(String text) {
-        return run(() -> {
-            if (!text.isBlank()) {
-                Texts.check("doing", text, MAX_DOING_BYTES);
-            }
-            return cluster.state().fact(DOING_FACT, text.strip().getBytes(UTF_8));
-        });
+        return run(() -> cluster.state()
+                .fact(
+                        DOING_FACT,
+                        Texts.optional("doing", text, MAX_DOING_BYTES).strip().getBytes(UTF_8)));
     }
 
     /** Reads the whole board. */
     public CompletableFuture<Overview> overview() {
-        return read(() ->
-                new Overview(assistants(), tasks(), graph.allResults(), work.paths.holders(), graph.unreadable()));
+        return read(this::snapshot);
     }
 
-    private List<Task> tasks() {
-        SortedMap<String, String> holders = work.tasks.holders();
-        return graph.tasks(id -> holders.getOrDefault(id, ""));
+    private Overview snapshot() {
+        return new Overview(
+                assistants(),
+                mail.absent(present()),
+                work.allTasks(),
+                graph.allResults(),
+                work.paths.held.holders(),
+                graph.unreadable(),
+                warnings.get(graph.isEmpty()));
+    }
+
+    private List<String> present() {
+        return assistants().stream().map(Overview.Assistant::name).toList();
     }
 
     private List<Overview.Assistant> assistants() {
@@ -197,7 +272,8 @@ public final class Board implements AutoCloseable {
             byte[] client = facts.get(CLIENT_FACT);
             if (client != null) {
                 String doing = new String(facts.getOrDefault(DOING_FACT, new byte[0]), UTF_8);
-                all.add(new Overview.Assistant(member.name(), new String(client, UTF_8), doing));
+                String where = new String(facts.getOrDefault(WHERE_FACT, new byte[0]), UTF_8);
+                all.add(new Overview.Assistant(member.name(), new String(client, UTF_8), doing, where));
             }
         }
         return all;
@@ -206,7 +282,7 @@ public final class Board implements AutoCloseable {
     /** Reads one task. */
     public CompletableFuture<Detail> detail(String id) {
         return read(() -> {
-            Task task = graph.task(TaskGraph.id(id), work.tasks::holder);
+            Task task = work.task(TaskGraph.id(id));
             Map<String, List<Item>> earlier = new LinkedHashMap<>();
             task.item().after().forEach(before -> earlier.put(before, graph.results(before)));
             return new Detail(task, graph.results(task.id()), earlier);
@@ -215,46 +291,29 @@ public final class Board implements AutoCloseable {
 
     /** Adds a task that is ready once those of {@code after} are done, and completes with its id. */
     public CompletableFuture<String> add(String title, List<String> after) {
-        return run(() -> {
-            String id;
-            do {
-                id = "t" + Texts.random(random, ID_LETTERS);
-            } while (graph.find(id) != null);
-            return write(id, title, after, stamp());
-        });
+        return add(new Fields(title, after, null));
     }
 
-    /** Replaces the title and the earlier tasks of a task that is not done. It keeps its place in the order. */
-    public CompletableFuture<String> change(String id, String title, List<String> after) {
-        return run(() -> {
-            Task task = graph.task(TaskGraph.id(id), work.tasks::holder);
-            if (task.stage() == Task.Stage.DONE) {
-                throw new Refusal(task.id() + " is done, and stays as it is. Add a new task instead.");
-            }
-            if (task.stage() == Task.Stage.WORKING && !task.holder().equals(self)) {
-                throw new Refusal(Refusal.quote(task.holder()) + " works on " + task.id()
-                        + ", and would not see the change. Send a message instead.");
-            }
-            return write(task.id(), title, after, task.item().at());
-        });
+    /** Adds a task, which needs a title, and completes with its id. */
+    public CompletableFuture<String> add(Fields fields) {
+        return run(() -> plan.add(fields));
     }
 
-    private CompletableFuture<String> write(String id, String title, List<String> after, long at) {
-        Texts.check("title", title, MAX_TEXT_BYTES);
-        if (after.size() > MAX_AFTER) {
-            throw new Refusal("after has " + after.size() + " tasks, and the limit is " + MAX_AFTER
-                    + ". Add tasks that each wait for some of them, and name those.");
-        }
-        List<String> ids = after.stream().map(TaskGraph::id).distinct().toList();
-        return peers.replicate(graph.put(id, new Item(self, at, title, ids, 0, "")))
-                .thenApply(shared -> id);
+    /** Changes the named fields of a task that is not done, tells its holder, and completes with its id. */
+    public CompletableFuture<String> edit(String id, Fields fields) {
+        return run(() -> plan.edit(TaskGraph.id(id), fields));
+    }
+
+    /** Cancels, reopens or takes back a task. Its holder loses it with its paths, and is told. The reason may be empty. */
+    public CompletableFuture<Void> steer(String id, Action action, String reason) {
+        return run(() -> plan.steer(TaskGraph.id(id), action, Texts.optional("reason", reason, MAX_TEXT_BYTES)));
     }
 
     /**
-     * Claims a task, paths, or both: all or nothing. Without either, claims the oldest ready task.
+     * Claims a task, paths, or both: all or nothing. Without either, claims the first ready task.
      *
      * @param task an id; empty for none
-     * @param paths relative to the project's root. A folder covers all below it
+     * @param paths files, folders or {@linkplain Globs patterns}. A folder covers all below it
      */
     public CompletableFuture<Claimed> claim(String task, List<String> paths) {
         return run(() -> task.isBlank() && paths.isEmpty() ? work.claimNext() : work.claim(TaskGraph.id(task), paths));
@@ -264,42 +323,41 @@ public final class Board implements AutoCloseable {
     public CompletableFuture<Claimed> finish(String task, String result, List<String> paths) {
         return run(() -> {
             Texts.check("result", result, MAX_TEXT_BYTES);
-            return work.finish(
-                    TaskGraph.id(task), agreed -> new Item(self, stamp(), result, List.of(), agreed, ""), paths);
+            return work.finish(TaskGraph.id(task), true, result, paths);
         });
     }
 
-    /** Like {@link #finish}, but leaves the task to others. Its id may be empty. */
-    public CompletableFuture<Claimed> release(String task, List<String> paths) {
+    /** Like {@link #finish}, but marks the task as failed, which keeps its dependants blocked. */
+    public CompletableFuture<Claimed> fail(String task, String reason, List<String> paths) {
+        return run(() -> {
+            Texts.check("reason", reason, MAX_TEXT_BYTES);
+            return work.finish(TaskGraph.id(task), false, reason, paths);
+        });
+    }
+
+    /** Like {@link #finish}, but leaves the task to others. Its id and the reason may be empty. */
+    public CompletableFuture<Claimed> release(String task, String reason, List<String> paths) {
         return run(() -> {
             String id = TaskGraph.id(task);
             if (!id.isEmpty()) {
                 graph.require(id);
             }
-            return work.release(id, paths);
+            return work.release(id, Texts.optional("reason", reason, MAX_TEXT_BYTES), paths);
         });
     }
 
     /**
-     * Sends a message, which waits a day to be read, and completes with the number of recipients.
+     * Sends a message, which waits a week to be read.
      *
      * @param to an assistant's name; empty for all others
      */
-    public CompletableFuture<Integer> send(String text, String to) {
-        return run(() -> {
-            Texts.check("text", text, MAX_TEXT_BYTES);
-            List<String> recipients = assistants().stream()
-                    .map(Overview.Assistant::name)
-                    .filter(name -> to.isBlank() ? !name.equals(self) : name.equals(to.strip()))
-                    .toList();
-            if (recipients.isEmpty()) {
-                throw new Refusal((to.isBlank() ? "Nobody else is here" : Refusal.quote(to) + " is not here")
-                        + ". status lists who is. To leave word for later, use note_write.");
-            }
-            Item message = new Item(self, stamp(), text, List.of(), 0, to.strip());
-            return peers.replicate(messages.put(Texts.random(random, 2 * ID_LETTERS), message, MESSAGE_LIFE))
-                    .thenApply(shared -> recipients.size());
-        });
+    public CompletableFuture<Sent> send(String text, String to) {
+        return run(() -> mail.send(text, to.strip(), present()));
+    }
+
+    /** Reads the messages to all and the unread messages to anybody, the oldest first. It marks none as read. */
+    public CompletableFuture<List<Item>> messages() {
+        return read(mail::all);
     }
 
     /** Completes with the first news, or when the time is up. If the future is cancelled, the news stays for the next call. */
@@ -307,7 +365,7 @@ public final class Board implements AutoCloseable {
         CompletableFuture<News> news = new CompletableFuture<>();
         loop.execute(() -> {
             waiting.add(news);
-            var timer = loop.schedule(() -> deliver(news, true), atMost.toNanos(), TimeUnit.NANOSECONDS);
+            var timer = loop.schedule(() -> deliver(List.of(news), true), atMost.toNanos(), TimeUnit.NANOSECONDS);
             var unused = news.whenComplete((result, failure) -> timer.cancel(false));
             changed();
         });
@@ -316,7 +374,28 @@ public final class Board implements AutoCloseable {
 
     /** Completes with the paths that this member has claimed. */
     public CompletableFuture<List<String>> claimedPaths() {
-        return read(() -> List.copyOf(work.paths.own()));
+        return read(() -> work.paths.held.own());
+    }
+
+    /** Completes with those of the paths that do not exist, as far as this member can tell. */
+    public CompletableFuture<List<String>> missing(List<String> paths) {
+        Globs globs = work.paths.globs;
+        return read(() -> globs.expand(paths).stream().filter(globs::isMissing).toList());
+    }
+
+    /** Completes with the claims that overlap these files or folders. */
+    public CompletableFuture<List<HeldPath>> holders(List<String> paths) {
+        Globs globs = work.paths.globs;
+        return read(() -> {
+            SortedMap<String, String> claims = work.paths.held.holders();
+            return paths.stream()
+                    .map(globs::normalize)
+                    .distinct()
+                    .flatMap(path -> claims.entrySet().stream()
+                            .filter(claim -> globs.overlap(claim.getKey(), path))
+                            .map(claim -> new HeldPath(path, claim.getKey(), claim.getValue())))
+                    .toList();
+        });
     }
 
     /** Completes with how many messages and lost claims wait for {@link #await}. */
@@ -325,40 +404,51 @@ public final class Board implements AutoCloseable {
     }
 
     /** Reads all notes, ordered by key. */
-    public CompletableFuture<Map<String, Item>> notes() {
+    public CompletableFuture<List<Note>> notes() {
         return read(notes::all);
     }
 
-    /** Reads one note. */
-    public CompletableFuture<Item> note(String key) {
-        return read(() -> {
-            Item note = notes.get(noteKey(key));
-            if (note == null) {
-                throw new Refusal(
-                        "There is no note " + Refusal.quote(key) + ". Call note_read without key for a list.");
-            }
-            return note;
-        });
+    /** Reads one note, whose versions this member's next write then replaces. */
+    public CompletableFuture<Note> note(String key) {
+        return read(() -> notes.read(Notes.key(key)));
     }
 
-    /** Replaces a note, or deletes it if the text is empty. Of two concurrent writes, the later stays. */
-    public CompletableFuture<Void> writeNote(String key, String text) {
+    /** Writes a note, or deletes it if the text is empty. Versions that this member has not read stay beside the new one. */
+    public CompletableFuture<Note> writeNote(String key, String text) {
+        return run(() -> notes.write(Notes.key(key), text));
+    }
+
+    /** Writes likewise, for a caller that knows which versions it replaces. */
+    public CompletableFuture<Note> writeNote(String key, String text, Predicate<Item> replaces) {
+        return run(() -> notes.write(Notes.key(key), text, replaces));
+    }
+
+    /** Completes with all tasks and notes as JSON Lines. */
+    public CompletableFuture<List<String>> exportLines() {
+        return read(() -> BoardFile.write(snapshot(), notes.all()));
+    }
+
+    /** Adds the tasks and notes of JSON Lines that the board lacks. If a line is wrong, nothing is added. */
+    public CompletableFuture<Imported> importLines(String text) {
         return run(() -> {
-            if (text.isEmpty()) {
-                return peers.replicate(notes.remove(noteKey(key)));
+            BoardFile file = BoardFile.read(text, author, graph::has);
+            List<String> knownTasks =
+                    file.tasks.keySet().stream().filter(graph::has).toList();
+            List<String> knownNotes = file.notes.keySet().stream()
+                    .filter(key -> !notes.find(key).versions().isEmpty())
+                    .toList();
+            knownTasks.forEach(file.tasks::remove);
+            knownNotes.forEach(file.notes::remove);
+            CompletableFuture<Void> all = plan.restore(List.copyOf(file.tasks.values()));
+            for (var note : file.notes.entrySet()) {
+                all = all.thenComposeAsync(
+                        earlier -> peers.replicate(notes.store(new Note(note.getKey(), note.getValue()))), loop);
             }
-            Texts.check("text", text, MAX_NOTE_BYTES);
-            Item note = new Item(self, stamp(), text, List.of(), 0, "");
-            return peers.replicate(notes.put(noteKey(key), note, Duration.ZERO));
+            return all.thenApply(stored -> new Imported(
+                    file.tasks.size(),
+                    file.notes.size(),
+                    Stream.concat(knownTasks.stream(), knownNotes.stream()).toList()));
         });
-    }
-
-    private static String noteKey(String key) {
-        if (!NOTE_KEY.matcher(key.strip()).matches()) {
-            throw new Refusal(Refusal.quote(key)
-                    + " cannot be a key. Use 1 to 60 letters, digits and _ . / : - such as design/api.");
-        }
-        return key.strip().toLowerCase(Locale.ROOT);
     }
 
     /** Runs the action on the board's thread after tasks, claims or members have changed. It must not block. */
@@ -374,18 +464,12 @@ public final class Board implements AutoCloseable {
         subscriptions.forEach(Cluster.Subscription::close);
     }
 
-    /** Returns the time, but never the same twice, so that what one member writes keeps its order. */
-    private long stamp() {
-        lastStamp = Math.max(lastStamp + 1, clock.millis());
-        return lastStamp;
-    }
-
     private <T> CompletableFuture<T> read(Supplier<T> reading) {
         return CompletableFuture.supplyAsync(reading, loop);
     }
 
     private <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> operation) {
-        return completedFuture(true).thenComposeAsync(now -> operation.get(), loop);
+        return upToDate.get().thenComposeAsync(now -> operation.get(), loop);
     }
 
     /** Merges a burst of changes into one look at the board. */
@@ -393,20 +477,18 @@ public final class Board implements AutoCloseable {
         if (dirty.compareAndSet(false, true)) {
             loop.execute(() -> {
                 dirty.set(false);
-                work.dropFinished();
+                work.dropLost();
+                work.paths.dropOverlappingPatterns();
                 inbox.taken(work.tasks.holders().keySet());
-                List.copyOf(waiting).forEach(news -> deliver(news, false));
+                deliver(List.copyOf(waiting), false);
                 watchers.forEach(Runnable::run);
             });
         }
     }
 
-    private void deliver(CompletableFuture<News> news, boolean timeIsUp) {
-        if (!news.isDone()) {
-            List<Task> ready = tasks().stream()
-                    .filter(task -> task.stage() == Task.Stage.READY)
-                    .toList();
-            inbox.deliver(news, ready, path -> work.paths.rivals(path).isEmpty(), timeIsUp);
+    private void deliver(List<CompletableFuture<News>> to, boolean timeIsUp) {
+        if (!to.stream().allMatch(CompletableFuture::isDone)) {
+            inbox.deliver(to, work.allTasks(), timeIsUp);
         }
         waiting.removeIf(CompletableFuture::isDone);
     }

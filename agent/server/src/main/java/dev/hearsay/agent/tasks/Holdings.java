@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 
 /** The claims of one kind, tasks or paths, that this member and the others hold. Confined to the board's thread. */
@@ -90,19 +91,32 @@ final class Holdings {
 
     /** Returns the holder of each key. */
     SortedMap<String, String> holders() {
-        SortedMap<String, String> holders = others(leases.claims());
+        SortedMap<String, String> holders = others();
         own.keySet().forEach(key -> holders.put(key, self));
         return holders;
     }
 
-    /** Returns the keys of other members that exclude this one, each with its holder. */
-    SortedMap<String, String> rivals(String key) {
-        return others(leases.claims(name(key)));
-    }
-
     /** Returns the holder of a key; empty for none. */
     String holder(String key) {
-        return own.containsKey(key) ? self : rivals(key).getOrDefault(key, "");
+        return own.containsKey(key) ? self : others(leases.claims(name(key))).getOrDefault(key, "");
+    }
+
+    /** Gives up each claim that overlaps a later one of another member, and reports it as lost. */
+    void yieldToLater(BiPredicate<String, String> overlap) {
+        for (Holder other : own.isEmpty() ? List.<Holder>of() : leases.claims()) {
+            if (other.name().startsWith(prefix) && !other.member().equals(self)) {
+                own.forEach((key, claim) -> {
+                    if (other.token() >= claim.token() && overlap.test(key, key(other.name()))) {
+                        claim.close();
+                    }
+                });
+            }
+        }
+    }
+
+    /** Returns the keys of the other members, each with its holder. */
+    SortedMap<String, String> others() {
+        return others(leases.claims());
     }
 
     private SortedMap<String, String> others(List<Holder> claims) {

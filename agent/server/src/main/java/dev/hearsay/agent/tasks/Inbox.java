@@ -1,14 +1,14 @@
 package dev.hearsay.agent.tasks;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.function.BooleanSupplier;
 
 /**
  * What this member has not been told yet: messages, lost claims, and tasks and paths that have become free. Confined to the
@@ -21,28 +21,19 @@ final class Inbox {
     /** Messages in one delivery. The others wait for the next. */
     private static final int BATCH = 5;
 
-    private final ItemMap messages;
-    private final String self;
+    private final Mail mail;
     private final Runnable changed;
-    private final Set<String> read = new HashSet<>();
     private final Set<String> announced = new HashSet<>();
     private final Set<String> lostTasks = new LinkedHashSet<>();
     private final Set<String> lostPaths = new LinkedHashSet<>();
-    private List<String> wanted = List.of();
+    private final Map<String, BooleanSupplier> wanted = new LinkedHashMap<>();
 
-    Inbox(ItemMap messages, String self, Runnable changed) {
-        this.messages = messages;
-        this.self = self;
+    /** Whether this member waits for running work, and must be told when none is left. */
+    private boolean expectsWork;
+
+    Inbox(Mail mail, Runnable changed) {
+        this.mail = mail;
         this.changed = changed;
-    }
-
-    /** Passes over the messages that were sent to all before this member took part. */
-    void skipBroadcasts() {
-        messages.all().forEach((key, message) -> {
-            if (message.to().isEmpty()) {
-                read.add(key);
-            }
-        });
     }
 
     void lostTask(String id) {
@@ -55,9 +46,27 @@ final class Inbox {
         changed.run();
     }
 
-    /** Sets the paths that this member was refused, and will be told of when they are free. */
-    void want(List<String> paths) {
-        wanted = paths;
+    /** Forgets the loss of what this member has claimed again. */
+    void regained(String id, List<String> paths) {
+        lostTasks.remove(id);
+        paths.forEach(lostPaths::remove);
+    }
+
+    /** Notes a path that this member was refused, and will be told of when it is free. The oldest make room. */
+    void want(String path, BooleanSupplier isFree) {
+        wanted.put(path, isFree);
+        if (wanted.size() > Globs.MAX_PATHS) {
+            unwant(wanted.keySet().iterator().next());
+        }
+    }
+
+    void unwant(String path) {
+        wanted.remove(path);
+    }
+
+    /** Notes what this member was told about the work that is left. */
+    void expect(Outlook outlook) {
+        expectsWork = outlook == Outlook.ACTIVE;
     }
 
     void announceAgain() {
@@ -71,57 +80,45 @@ final class Inbox {
 
     /** Returns how many messages and lost claims wait. */
     int size() {
-        return unread().size() + lostTasks.size() + lostPaths.size();
+        return mail.unread().size() + lostTasks.size() + lostPaths.size();
     }
 
-    private List<Map.Entry<String, Item>> unread() {
-        Map<String, Item> all = messages.all();
-        read.retainAll(all.keySet());
-        return all.entrySet().stream()
-                .filter(entry -> !read.contains(entry.getKey()) && isForUs(entry.getValue()))
-                .sorted(Comparator.comparingLong(entry -> entry.getValue().at()))
+    /** Completes the futures for which there is news, or all if the time is up. A cancelled future takes nothing away. */
+    void deliver(List<CompletableFuture<Board.News>> waiting, List<Task> tasks, boolean timeIsUp) {
+        Outlook outlook = Outlook.of(tasks);
+        boolean workEnded = expectsWork && outlook != Outlook.ACTIVE;
+        expect(outlook);
+        waiting.forEach(to -> deliver(to, tasks, outlook, timeIsUp || workEnded));
+    }
+
+    private void deliver(CompletableFuture<Board.News> to, List<Task> tasks, Outlook outlook, boolean evenWithoutNews) {
+        List<Map.Entry<String, Item>> batch =
+                mail.unread().stream().limit(BATCH).toList();
+        List<String> freed = wanted.entrySet().stream()
+                .filter(path -> path.getValue().getAsBoolean())
+                .map(Map.Entry::getKey)
                 .toList();
-    }
+        List<Task> ready =
+                tasks.stream().filter(task -> task.stage() == Task.Stage.READY).toList();
 
-    private boolean isForUs(Item message) {
-        return message.to().isEmpty()
-                ? !message.by().equals(self)
-                : message.to().equals(self);
-    }
-
-    /**
-     * Completes the future if there is news, or if the time is up. A cancelled future takes nothing away.
-     *
-     * @param ready the tasks that are ready
-     * @param free whether no other member holds a path
-     */
-    void deliver(CompletableFuture<Board.News> to, List<Task> ready, Predicate<String> free, boolean timeIsUp) {
-        List<Map.Entry<String, Item>> batch = unread().stream().limit(BATCH).toList();
-        List<String> freed = wanted.stream().filter(free).toList();
         boolean any = !batch.isEmpty()
                 || !lostTasks.isEmpty()
                 || !lostPaths.isEmpty()
                 || !freed.isEmpty()
                 || ready.stream().anyMatch(task -> !announced.contains(task.id()));
-        if (!any && !timeIsUp) {
+        if (!any && !evenWithoutNews) {
             return;
         }
         List<Item> texts = batch.stream().map(Map.Entry::getValue).toList();
-        if (to.complete(new Board.News(texts, new ArrayList<>(lostTasks), new ArrayList<>(lostPaths), freed, ready))) {
-            batch.forEach(entry -> markRead(entry.getKey(), entry.getValue()));
+        List<Task> lost =
+                tasks.stream().filter(task -> lostTasks.contains(task.id())).toList();
+        if (to.complete(new Board.News(texts, lost, new ArrayList<>(lostPaths), freed, ready, outlook))) {
+            batch.forEach(entry -> mail.markRead(entry.getKey(), entry.getValue()));
             lostTasks.clear();
             lostPaths.clear();
-            wanted = freed.isEmpty() ? wanted : List.of();
+            freed.forEach(this::unwant);
             announced.clear();
             ready.forEach(task -> announced.add(task.id()));
-        }
-    }
-
-    private void markRead(String key, Item message) {
-        read.add(key);
-        if (!message.to().isEmpty()) {
-            // The next process of this name must not get it again.
-            var unused = messages.remove(key);
         }
     }
 }

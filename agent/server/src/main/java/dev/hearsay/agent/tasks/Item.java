@@ -14,12 +14,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param by the author's member name
  * @param at when it was written, in milliseconds since 1970 on the author's clock
- * @param after for a task, the tasks that must be done first
+ * @param after for a task, the tasks that must be done first; for a message to all, who gets it also after a restart
  * @param agreed for a result, how many members agreed to the author's claim
  * @param to for a message, its recipient; empty for all
  */
 public record Item(String by, long at, String text, List<String> after, int agreed, String to) {
     private static final int VERSION = 1;
+
+    Item withAfter(List<String> ids) {
+        return new Item(by, at, text, ids, agreed, to);
+    }
 
     byte[] encode() {
         return JsonValues.write(GoJson.object(
@@ -34,12 +38,19 @@ public record Item(String by, long at, String text, List<String> after, int agre
 
     /** Returns the item in these bytes, or null if this release cannot read them. */
     static @Nullable Item decode(byte[] bytes) {
-        Map<?, ?> json;
+        return from(fields(bytes));
+    }
+
+    /** Returns the fields of a stored value; none if it is no JSON object. */
+    static Map<?, ?> fields(byte[] bytes) {
         try {
-            json = JsonValues.fields(JsonValues.read(bytes));
+            return JsonValues.fields(JsonValues.read(bytes));
         } catch (IllegalArgumentException e) {
-            return null;
+            return Map.of();
         }
+    }
+
+    static @Nullable Item from(Map<?, ?> json) {
         if (json.get("v") instanceof Integer version
                 && version == VERSION
                 && json.get("by") instanceof String by

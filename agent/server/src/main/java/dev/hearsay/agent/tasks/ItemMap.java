@@ -14,39 +14,56 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A shared map of items. Every read sees the present state, but decodes only what has changed. Not thread-safe. */
-final class ItemMap {
+final class ItemMap<T> {
     /** How the names of all the board's maps, facts, requests and claims begin. */
     static final String PREFIX = "hearsay.board/";
 
-    private record Decoded(
-            String key, Bytes value, @Nullable Item item) {}
+    private record Decoded<T>(
+            String key, Bytes value, @Nullable T item) {}
 
     private final State state;
     private final String name;
     private final State.SharedMap<byte[]> map;
-    private final Map<Bytes, Decoded> decoded = new ConcurrentHashMap<>();
+    private final Function<byte[], @Nullable T> decoder;
+    private final Function<T, byte[]> encoder;
+    private final Map<Bytes, Decoded<T>> decoded = new ConcurrentHashMap<>();
     private int unreadable;
 
-    ItemMap(State state, String name) {
+    ItemMap(State state, String name, Function<byte[], @Nullable T> decoder, Function<T, byte[]> encoder) {
+        this.decoder = decoder;
+        this.encoder = encoder;
         this.state = state;
         this.name = PREFIX + name;
         this.map = state.map(this.name, Codec.BYTES);
     }
 
-    @Nullable Item get(String key) {
+    static ItemMap<Item> of(State state, String name) {
+        return new ItemMap<>(state, name, Item::decode, Item::encode);
+    }
+
+    @Nullable T get(String key) {
         byte[] bytes = map.get(key);
-        return bytes == null ? null : Item.decode(bytes);
+        return bytes == null ? null : decoder.apply(bytes);
+    }
+
+    boolean has(String key) {
+        return map.get(key) != null;
+    }
+
+    boolean isEmpty() {
+        return state.snapshot().page(StateType.MAP, name, Bytes.of(""), null, 1).isEmpty();
     }
 
     /** Returns all readable items, ordered by key. */
-    Map<String, Item> all() {
+    Map<String, T> all() {
         List<StateView.Item> present = page("");
-        Map<String, Item> items = new LinkedHashMap<>(2 * present.size());
+        Map<String, T> items = new LinkedHashMap<>(2 * present.size());
         for (StateView.Item entry : present) {
-            Decoded known = decode(entry.key(), entry.value());
+            Decoded<T> known = decode(entry.key(), entry.value());
             if (known.item != null) {
                 items.put(known.key, known.item);
             }
@@ -66,10 +83,10 @@ final class ItemMap {
         }
     }
 
-    private Decoded decode(Bytes key, Bytes value) {
-        Decoded known = decoded.get(key);
+    private Decoded<T> decode(Bytes key, Bytes value) {
+        Decoded<T> known = decoded.get(key);
         if (known == null || !known.value.equals(value)) {
-            known = new Decoded(KeyText.text(key), value, Item.decode(value.toArray()));
+            known = new Decoded<>(KeyText.text(key), value, decoder.apply(value.toArray()));
             decoded.put(key, known);
         }
         return known;
@@ -90,13 +107,13 @@ final class ItemMap {
     }
 
     /** Returns the readable items whose keys begin so. */
-    List<Item> items(String prefix) {
+    List<T> items(String prefix) {
         return keys(prefix).stream().map(this::get).filter(Objects::nonNull).toList();
     }
 
     /** Writes an item for this time; zero for good. */
-    CompletableFuture<Void> put(String key, Item item, Duration timeToLive) {
-        return map.put(key, item.encode(), timeToLive);
+    CompletableFuture<Void> put(String key, T item, Duration timeToLive) {
+        return map.put(key, encoder.apply(item), timeToLive);
     }
 
     CompletableFuture<Boolean> remove(String key) {

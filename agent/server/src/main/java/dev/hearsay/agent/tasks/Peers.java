@@ -1,9 +1,13 @@
 package dev.hearsay.agent.tasks;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.hearsay.agent.Causes;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.lease.Claim;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
@@ -12,6 +16,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the boards of all other live members. Confined to the board's thread, on which its futures complete. */
@@ -21,6 +27,9 @@ final class Peers {
 
     /** Enough attempts to outlast the detection of a member that has died or hangs. */
     private static final int ATTEMPTS = 20;
+
+    /** How long a change waits for those of other members. Less than the minute after which clients give up. */
+    private static final int LOCK_SECONDS = 45;
 
     /** Makes the receiver fetch all that the sender has written. */
     private static final RequestType<String, String> CATCH_UP = request("catch-up");
@@ -51,15 +60,39 @@ final class Peers {
         return write.thenComposeAsync(stored -> askAll(CATCH_UP, ""), loop).thenAccept(answers -> {});
     }
 
+    static CompletableFuture<Void> all(Stream<? extends CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Runs an operation while no live member, this one included, runs another under that name. */
+    <T> CompletableFuture<T> exclusively(String name, Supplier<CompletableFuture<T>> operation) {
+        CompletableFuture<Claim> lock = Leases.of(cluster).claim(List.of(ItemMap.PREFIX + "lock/" + name));
+        var timer = loop.schedule(() -> lock.cancel(false), LOCK_SECONDS, TimeUnit.SECONDS);
+        return lock.handleAsync((claim, failure) -> timer.cancel(false), loop).thenCompose(decided -> {
+            if (lock.isCancelled()) {
+                throw new Refusal("Another member has not answered for " + LOCK_SECONDS
+                        + " s, so nothing was changed. Try again.");
+            }
+            return lock.thenCompose(claim -> completedFuture(true)
+                    .thenCompose(held -> operation.get())
+                    .whenCompleteAsync((result, failure) -> claim.close(), loop));
+        });
+    }
+
     /** Asks all at once. Never fails. */
     CompletableFuture<List<Answer>> askAll(RequestType<String, String> type, String question) {
         String self = cluster.self().name();
         List<CompletableFuture<Answer>> answers = cluster.members().stream()
                 .filter(member -> member.status().live() && !member.name().equals(self))
-                .map(member -> ask(member.name(), type, question, ATTEMPTS))
+                .map(member -> ask(member.name(), type, question))
                 .toList();
         return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]))
                 .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Asks one. Never fails. */
+    CompletableFuture<Answer> ask(String member, RequestType<String, String> type, String question) {
+        return ask(member, type, question, ATTEMPTS);
     }
 
     private CompletableFuture<Answer> ask(String member, RequestType<String, String> type, String question, int left) {
@@ -82,7 +115,7 @@ final class Peers {
         return cause instanceof NoHandlerException || cause instanceof UnsupportedMemberException;
     }
 
-    private boolean isPresent(String member) {
+    boolean isPresent(String member) {
         return cluster.member(member).filter(Peers::isPresent).isPresent();
     }
 

@@ -17,8 +17,8 @@ final class ProjectPaths {
     static String normalize(String path) {
         Texts.check("A path", path, MAX_BYTES);
         String text = Normalizer.normalize(path.strip().replace('\\', '/'), Normalizer.Form.NFC);
-        if (text.contains("*") || text.chars().anyMatch(Character::isISOControl)) {
-            throw new Refusal(Refusal.quote(path) + " is not a plain path. Name a file, or a folder for all below it.");
+        if (text.chars().anyMatch(Character::isISOControl)) {
+            throw new Refusal(Refusal.quote(path) + " contains a control character. Give each path separately.");
         }
         if (text.startsWith("/") || text.startsWith("~/") || text.matches("[A-Za-z]:/.*")) {
             throw outside(path);

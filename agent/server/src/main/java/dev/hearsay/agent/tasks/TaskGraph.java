@@ -1,11 +1,12 @@
 package dev.hearsay.agent.tasks;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateChange;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,19 +17,25 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tasks, their order and their results. Nothing here is ever deleted. A task is done once it has a result. Each member's
- * result has a key of its own, so both stay if the two sides of a split have done one task. Not thread-safe.
+ * The tasks, their order, histories and results. A task is done while it has a result, which only success writes. Each
+ * result and each step has a key of its own, so all stay when the two sides of a split meet. Not thread-safe.
  */
 final class TaskGraph {
-    private final ItemMap tasks;
-    private final ItemMap results;
+    /** How many claims and returns of one task are remembered. The oldest make room. */
+    private static final int MAX_HANDOVERS = 100;
+
+    private final ItemMap<Item> tasks;
+    private final ItemMap<Item> results;
+    private final ItemMap<Step> steps;
 
     TaskGraph(State state) {
-        this.tasks = new ItemMap(state, "tasks");
-        this.results = new ItemMap(state, "results");
+        this.tasks = ItemMap.of(state, "tasks");
+        this.results = ItemMap.of(state, "results");
+        this.steps = new ItemMap<>(state, "steps", Step::decode, Step::encode);
     }
 
     /** Returns an id as the board spells it. */
@@ -40,16 +47,30 @@ final class TaskGraph {
     void onChange(StateChange change) {
         tasks.onChange(change);
         results.onChange(change);
+        steps.onChange(change);
     }
 
     @Nullable Item find(String id) {
-        return tasks.get(id);
+        Item stored = tasks.get(id);
+        return stored == null ? null : Release03.unmark(stored);
+    }
+
+    boolean isEmpty() {
+        return tasks.isEmpty();
+    }
+
+    /** Returns whether the id is in use, even by a task that this release cannot read. */
+    boolean has(String id) {
+        return tasks.has(id);
     }
 
     Item require(String id) {
         Item task = find(id);
         if (task == null) {
-            throw new Refusal("There is no task " + Refusal.quote(id) + ". List the tasks, and use one of their ids.");
+            throw new Refusal(
+                    "There is no task " + Refusal.quote(id) + ".",
+                    "Call status for the ids.",
+                    Refusal.command("list") + " shows the ids.");
         }
         return task;
     }
@@ -62,26 +83,56 @@ final class TaskGraph {
         return results.items(id + "/");
     }
 
-    /** Returns one task. The function gives a task's holder, or the empty string. */
-    Task task(String id, Function<String, String> holders) {
-        return task(id, require(id), this::isDone, holders);
+    History history(String id) {
+        return History.of(steps.items(id + "/"));
     }
 
-    /** Returns all tasks, the oldest first. */
+    /** Returns a text that two members share only if they would treat the task alike. Any thread. */
+    String fingerprint(String id) {
+        if (isDone(id)) {
+            return Release03.DONE;
+        }
+        Item task = find(id);
+        return Texts.hash(
+                task == null
+                        ? ""
+                        : task.text()
+                                + task.after()
+                                + task.after().stream().map(this::isDone).toList()
+                                + steps.keys(id + "/"));
+    }
+
+    /** Returns one task. The function gives a task's holder, or the empty string. */
+    Task task(String id, Function<String, String> holders) {
+        return task(id, require(id), history(id), this::isDone, holders);
+    }
+
+    /** Returns all tasks, in the order in which they are given out. */
     List<Task> tasks(Function<String, String> holders) {
         Set<String> done = new HashSet<>();
-        results.keys("").forEach(key -> done.add(idOfResult(key)));
+        results.keys("").forEach(key -> done.add(idOf(key)));
+        Map<String, List<Step>> histories = byTask(steps);
         List<Task> all = new ArrayList<>();
-        tasks.all().forEach((id, item) -> all.add(task(id, item, done::contains, holders)));
-        all.sort(Comparator.comparingLong(task -> task.item().at()));
+        tasks.all()
+                .forEach((id, item) -> all.add(task(
+                        id,
+                        Release03.unmark(item),
+                        History.of(histories.getOrDefault(id, List.of())),
+                        done::contains,
+                        holders)));
+        all.sort(Task.ORDER);
         return all;
     }
 
     Map<String, List<Item>> allResults() {
-        Map<String, List<Item>> all = new HashMap<>();
-        results.all()
-                .forEach((key, result) -> all.computeIfAbsent(idOfResult(key), id -> new ArrayList<>(1))
-                        .add(result));
+        return byTask(results);
+    }
+
+    private static <T> Map<String, List<T>> byTask(ItemMap<T> map) {
+        Map<String, List<T>> all = new HashMap<>();
+        map.all()
+                .forEach((key, one) ->
+                        all.computeIfAbsent(idOf(key), id -> new ArrayList<>(1)).add(one));
         return all;
     }
 
@@ -89,29 +140,78 @@ final class TaskGraph {
         return tasks.unreadable();
     }
 
-    private static String idOfResult(String key) {
+    private static String idOf(String key) {
         return key.substring(0, Math.max(0, key.indexOf('/')));
     }
 
-    private static Task task(String id, Item item, Predicate<String> done, Function<String, String> holders) {
+    static Task task(String id, Item item, History history, Predicate<String> done, Function<String, String> holders) {
         if (done.test(id)) {
-            return new Task(id, item, Task.Stage.DONE, "", List.of());
+            return new Task(id, item, Task.Stage.DONE, "", List.of(), history);
         }
         List<String> open = item.after().isEmpty()
                 ? List.of()
                 : item.after().stream().filter(done.negate()).toList();
+        Step stop = history.stop();
+        if (stop != null) {
+            return new Task(
+                    id,
+                    item,
+                    stop.kind() == Step.Kind.FAILED ? Task.Stage.FAILED : Task.Stage.CANCELLED,
+                    "",
+                    open,
+                    history);
+        }
         String holder = holders.apply(id);
         Task.Stage free = open.isEmpty() ? Task.Stage.READY : Task.Stage.BLOCKED;
-        return new Task(id, item, holder.isEmpty() ? free : Task.Stage.WORKING, holder, open);
+        return new Task(id, item, holder.isEmpty() ? free : Task.Stage.WORKING, holder, open, history);
     }
 
-    /** Writes a task, unless it would come after an unknown task or after itself. */
-    CompletableFuture<Void> put(String id, Item task) {
-        task.after().forEach(this::require);
+    /** Refuses to let a task come after an unknown task or after itself. */
+    void checkOrder(String id, List<String> after) {
+        after.forEach(this::require);
         if (find(id) != null) {
-            refuseCircle(id, task.after());
+            refuseCircle(id, after);
         }
-        return tasks.put(id, task, Duration.ZERO);
+    }
+
+    /** Writes a task, unless it is stored like that. Call it also after the task was stopped or reopened. Any thread. */
+    CompletableFuture<Void> put(String id, Item task) {
+        Item marked = Release03.mark(task, history(id).stop());
+        return marked.equals(tasks.get(id)) ? completedFuture(null) : tasks.put(id, marked, Duration.ZERO);
+    }
+
+    /** Adds to a task's history. */
+    CompletableFuture<Void> putSteps(String id, List<Step> added) {
+        List<Step> handovers = history(id).steps().stream()
+                .filter(step -> step.kind().isHandover())
+                .toList();
+        return Peers.all(Stream.concat(
+                handovers.stream()
+                        .limit(Math.max(0, handovers.size() + 1 - MAX_HANDOVERS))
+                        .map(step -> steps.remove(key(id, step))),
+                added.stream().map(step -> steps.put(key(id, step), step, Duration.ZERO))));
+    }
+
+    /** Adds a step that stops or reopens a task. */
+    CompletableFuture<Void> changeStage(String id, Step step) {
+        return putSteps(id, List.of(step)).thenCompose(stored -> put(id, require(id)));
+    }
+
+    private static String key(String id, Step step) {
+        return id + "/" + step.number() + "-" + Texts.hash(step.by() + " " + step.at());
+    }
+
+    /** Moves a task's results into its history. */
+    CompletableFuture<Void> retireResults(String id) {
+        int number = history(id).nextNumber();
+        List<String> keys = results.keys(id + "/");
+        List<Step> kept = results(id).stream()
+                .map(result -> new Step(Step.Kind.DONE, number, result.by(), result.at(), "", result.text()))
+                .toList();
+        if (kept.size() < keys.size()) {
+            throw new Refusal(id + " has a result that needs a later release of Hearsay. Reopen it with that release.");
+        }
+        return putSteps(id, kept).thenCompose(stored -> Peers.all(keys.stream().map(results::remove)));
     }
 
     CompletableFuture<Void> putResult(String id, Item result) {

@@ -3,7 +3,12 @@ package dev.hearsay.agent.tasks;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.api.internal.Utf8;
+import dev.hearsay.wire.Sha256;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.Locale;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 
 /** Checks, cuts and makes up the texts of the board. Lengths are bytes of UTF-8, which follow tokens better than characters do. */
 public final class Texts {
@@ -24,6 +29,36 @@ public final class Texts {
             text.append(ALPHABET.charAt(random.nextInt(ALPHABET.length())));
         }
         return text.toString();
+    }
+
+    /** Returns a short hash, which is the same in every release. */
+    public static String hash(String text) {
+        return HexFormat.of().formatHex(Sha256.of(text.getBytes(UTF_8)), 0, 8);
+    }
+
+    /** Returns a constant as users write it. */
+    public static String word(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the constant that a user means, or refuses the text with a list of the choices. */
+    public static <E extends Enum<E>> E choice(String name, String text, E[] choices) {
+        for (E choice : choices) {
+            if (choice.name().equalsIgnoreCase(text.strip().replace('-', '_'))) {
+                return choice;
+            }
+        }
+        throw new Refusal("There is no " + name + " " + Refusal.quote(text) + ". Use one of: "
+                + Arrays.stream(choices).map(Texts::word).collect(Collectors.joining(", ")) + ".");
+    }
+
+    /** Returns a text that may be empty, or refuses it as too long. */
+    static String optional(String name, String text, int maxBytes) {
+        if (text.isBlank()) {
+            return "";
+        }
+        check(name, text, maxBytes);
+        return text;
     }
 
     /** Refuses a text that is blank or too long. */

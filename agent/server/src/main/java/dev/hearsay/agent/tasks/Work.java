@@ -4,70 +4,79 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.message.RequestType;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Takes, finishes and gives back tasks and paths. Confined to the board's thread.
+ * Takes, finishes and gives back tasks with their paths. Confined to the board's thread.
  *
- * <p>A claim keeps two members from working on a task at once. Two further rules keep them from doing it one after the other,
- * because a result travels by gossip, and the end of a claim may overtake it:
+ * <p>A claim keeps two members from working on a task at once. Three further rules are needed because changes travel by
+ * gossip, and the end of a claim may overtake them:
  *
  * <ol>
- *   <li>Whoever finishes a task hands the result to all live members, and only then releases the claim and reports success.
- *       The result therefore survives a kill right after that.
- *   <li>Whoever wins a claim asks all live members whether the task is done. That covers a member that has just joined, or
- *       was out of touch while the result was handed round.
+ *   <li>Whoever changes a task hands the change to all live members, and only then releases the claim and reports success.
+ *       The change therefore survives a kill right after that.
+ *   <li>Whoever wins a claim or changes a task first compares it with all live members, and fetches what differs. That covers
+ *       a member that has just joined, or was out of touch while a change was handed round.
+ *   <li>Changes of one task take turns, so that of a result and a cancellation only one succeeds.
  * </ol>
  */
 final class Work {
-    private static final int MAX_PATHS = 100;
-    private static final RequestType<String, String> IS_DONE = Peers.request("is-done");
-    private static final String YES = "yes";
-
-    private enum Attempt {
-        WON,
-        HELD,
-        DONE
-    }
+    /** Asks for a task's {@linkplain TaskGraph#fingerprint fingerprint}. */
+    private static final RequestType<String, String> COMPARE = Peers.request("is-done");
 
     final Holdings tasks;
-    final Holdings paths;
+    final PathClaims paths;
 
     private final Cluster cluster;
     private final Executor loop;
     private final TaskGraph graph;
     private final Peers peers;
     private final Inbox inbox;
+    private final Author author;
 
-    /** The task with which a path was claimed, and with which it is released. */
-    private final Map<String, String> taskOfPath = new HashMap<>();
+    /** The tasks that callers work on, each with the number of the step that claimed it. */
+    private final Map<String, Integer> begun = new TreeMap<>();
+
+    /** Those of them that were ever held beside another. A caller that names no task may be another task's sub-agent. */
+    private final Set<String> heldTogether = new HashSet<>();
 
     /** The last operation. They run one after the other, so that two calls cannot both finish one task. */
     private CompletableFuture<?> last = completedFuture(true);
 
-    Work(Cluster cluster, Executor loop, TaskGraph graph, Peers peers, Inbox inbox) {
+    Work(Cluster cluster, Executor loop, TaskGraph graph, Peers peers, Inbox inbox, Author author) {
         this.cluster = cluster;
         this.loop = loop;
         this.graph = graph;
         this.peers = peers;
         this.inbox = inbox;
-        this.tasks = new Holdings("task", cluster, loop, inbox::lostTask);
-        this.paths = new Holdings("path", cluster, loop, inbox::lostPath);
+        this.author = author;
+        this.tasks = new Holdings("task", cluster, loop, this::lose);
+        this.paths = new PathClaims(cluster, loop, peers, inbox, tasks, author.workspace);
     }
 
     /** Starts to answer the others' question of the second rule. */
     Cluster.Subscription serve() {
-        return cluster.onRequest(IS_DONE, request -> graph.isDone(request.payload()) ? YES : "no");
+        return cluster.onRequest(COMPARE, request -> graph.fingerprint(request.payload()));
+    }
+
+    Task task(String id) {
+        return graph.task(id, tasks::holder);
+    }
+
+    List<Task> allTasks() {
+        SortedMap<String, String> holders = tasks.holders();
+        return graph.tasks(id -> holders.getOrDefault(id, ""));
     }
 
     private <T> CompletableFuture<T> inTurn(Supplier<CompletableFuture<T>> operation) {
@@ -77,229 +86,264 @@ final class Work {
         return next;
     }
 
-    /** Claims the oldest ready task that no other member takes first. */
-    CompletableFuture<Board.Claimed> claimNext() {
-        return inTurn(() -> {
-            SortedMap<String, String> holders = tasks.holders();
-            List<Task> all = graph.tasks(id -> holders.getOrDefault(id, ""));
-            return takeFirst(all.stream()
-                            .filter(task -> task.stage() == Task.Stage.READY)
-                            .iterator())
-                    .thenApply(id -> claimed(id, List.of()));
+    /** Runs a change of a task under the second and third rule. */
+    <T> CompletableFuture<T> change(String id, Function<Task, CompletableFuture<T>> change) {
+        graph.require(id);
+        return peers.exclusively(
+                "task/" + id,
+                () -> refresh(id).thenCompose(fresh -> {
+                    dropLost();
+                    return change.apply(task(id));
+                }));
+    }
+
+    private CompletableFuture<Void> refresh(String id) {
+        return peers.askAll(COMPARE, id).thenCompose(answers -> {
+            List<String> nothingNew = List.of("", Release03.NOT_DONE, graph.fingerprint(id));
+            return Peers.all(answers.stream()
+                    .filter(answer -> answer.text() == null || !nothingNew.contains(answer.text()))
+                    .map(answer -> fetch(id, answer)));
         });
+    }
+
+    private CompletableFuture<Void> fetch(String id, Peers.Answer from) {
+        Refusal silent = new Refusal(Refusal.quote(from.member()) + " does not answer, and may know that " + id
+                + " has changed. Try again.");
+        return from.text() == null
+                ? CompletableFuture.failedFuture(silent)
+                : cluster.state()
+                        .caughtUp(from.member())
+                        .handleAsync((done, failure) -> failure == null, loop)
+                        .thenAccept(fetched -> {
+                            if (!fetched) {
+                                throw silent;
+                            }
+                        });
+    }
+
+    /** Claims the first ready task that no other member takes first. */
+    CompletableFuture<Board.Claimed> claimNext() {
+        return inTurn(() -> takeFirst(allTasks().stream()
+                        .filter(task -> task.stage() == Task.Stage.READY)
+                        .iterator())
+                .thenCompose(id -> begin(id, List.of())));
     }
 
     private CompletableFuture<String> takeFirst(Iterator<Task> ready) {
         while (ready.hasNext()) {
             String id = ready.next().id();
-            if (tasks.holder(id).isEmpty() && !graph.isDone(id)) {
-                return attempt(id).thenCompose(got -> got == Attempt.WON ? completedFuture(id) : takeFirst(ready));
+            if (task(id).stage() == Task.Stage.READY) {
+                return attempt(id, Work::canBegin).thenCompose(won -> won ? completedFuture(id) : takeFirst(ready));
             }
         }
-        throw new Refusal("No task is ready. Call wait, which returns when one is, or add one with task_add.");
+        Outlook outlook = Outlook.of(allTasks());
+        inbox.expect(outlook);
+        throw new Refusal("No task is ready.", outlook.advice(), Refusal.command("list") + " shows the board.");
     }
 
-    /** Claims a task, unless the id is empty, and paths: all of them or nothing. */
-    CompletableFuture<Board.Claimed> claim(String id, List<String> wanted) {
-        List<String> normal = normalize(wanted);
-        return inTurn(() -> (id.isEmpty() ? CompletableFuture.<Void>completedFuture(null) : take(id))
-                .thenCompose(won -> takePaths(id, normal))
-                .thenApply(held -> claimed(id, held)));
+    /** Claims a task, unless the id is empty, and paths: all of them or nothing. A task that is held gets more paths. */
+    CompletableFuture<Board.Claimed> claim(String id, List<String> given) {
+        List<String> wanted = paths.normalize(given);
+        return inTurn(() -> {
+            dropLost();
+            if (!id.isEmpty() && !begun.containsKey(id)) {
+                return take(id, Work::canBegin).thenCompose(won -> begin(id, given));
+            }
+            if (!id.isEmpty() && wanted.stream().allMatch(path -> paths.holds(id, path))) {
+                throw new Refusal(
+                        "You already hold " + id + (wanted.isEmpty() ? "." : " and these paths."),
+                        "If another sub-agent made that claim, claim another task. To add paths, give task and the new paths.",
+                        "");
+            }
+            List<String> before = paths.held.own();
+            return paths.take(id, wanted)
+                    .thenApply(held ->
+                            claimed(id, held, !id.isEmpty() || held.stream().anyMatch(before::contains)));
+        });
     }
 
-    /** Sorts so that a folder precedes what is in it, and two members that want the same paths meet at the first. */
-    private static List<String> normalize(List<String> paths) {
-        if (paths.size() > MAX_PATHS) {
-            throw new Refusal(
-                    paths.size() + " paths are more than the limit of " + MAX_PATHS + ". Name their folders.");
+    /** Takes the paths of a task that was just won, and records who works on it and where. */
+    private CompletableFuture<Board.Claimed> begin(String id, List<String> given) {
+        String where = author.workspace.worktree(given.isEmpty() ? ProjectPaths.ROOT : given.get(0));
+        Step step = new Step(Step.Kind.CLAIMED, graph.history(id).nextNumber(), author.name, author.stamp(), where, "");
+        return freeOnFailure(
+                id,
+                paths.take(id, paths.normalize(given))
+                        .thenCompose(held -> peers.replicate(graph.putSteps(id, List.of(step)))
+                                .thenApply(shared -> {
+                                    begun.put(id, step.number());
+                                    if (begun.size() > 1) {
+                                        heldTogether.addAll(begun.keySet());
+                                    }
+                                    return claimed(id, held, false);
+                                })));
+    }
+
+    private Board.Claimed claimed(String id, List<String> held, boolean heldBefore) {
+        if (!id.isEmpty() && isLost(id)) {
+            free(id, List.of());
+            throw new Refusal(id + " was taken from you while you claimed it.", "Call claim for another task.", "");
         }
-        return paths.stream()
-                .map(ProjectPaths::normalize)
-                .distinct()
-                .sorted(Comparator.comparingInt((String path) -> path.equals(ProjectPaths.ROOT) ? 0 : path.length())
-                        .thenComparing(Comparator.naturalOrder()))
-                .toList();
-    }
-
-    private Board.Claimed claimed(String id, List<String> held) {
+        inbox.regained(id, held);
         inbox.announceAgain();
-        int agreed = id.isEmpty() ? paths.agreed(held.get(0)) : tasks.agreed(id);
-        return new Board.Claimed(id, held, agreed);
+        return new Board.Claimed(
+                id, held, id.isEmpty() ? paths.held.agreed(held.get(0)) : tasks.agreed(id), heldBefore);
     }
 
-    private CompletableFuture<Void> take(String id) {
-        Task task = graph.task(id, tasks::holder);
-        if (task.stage() == Task.Stage.DONE) {
-            throw done(id);
-        }
-        if (tasks.holds(id)) {
-            throw new Refusal("You already hold " + id + ". To add paths, call claim with paths alone.");
-        }
-        if (!task.waitsFor().isEmpty()) {
-            throw new Refusal(id + " is blocked until these are done: "
-                    + Texts.cut(String.join(", ", task.waitsFor()), 200) + ". Claim one of them, or call wait.");
-        }
-        return attempt(id).thenAccept(got -> {
-            if (got == Attempt.DONE) {
-                throw done(id);
-            }
-            if (got == Attempt.HELD) {
-                throw new Refusal(id + " is held by " + who(tasks.holder(id))
-                        + ". Send the holder a message, or call claim without arguments for another task.");
+    private static boolean canBegin(Task task) {
+        return !task.stage().isClosed() && task.waitsFor().isEmpty();
+    }
+
+    private static boolean canSucceed(Task task) {
+        return canBegin(task)
+                || (task.stage() == Task.Stage.FAILED && task.waitsFor().isEmpty());
+    }
+
+    private CompletableFuture<Void> take(String id, Predicate<Task> allowed) {
+        return (allowed.test(task(id)) ? attempt(id, allowed) : completedFuture(false)).thenAccept(won -> {
+            if (!won) {
+                throw Refusals.unavailable(task(id), this::describe);
             }
         });
     }
 
-    private static Refusal done(String id) {
-        return new Refusal(id + " is already done, and status with task shows its result. Claim another task.");
+    private String describe(String id) {
+        Step stop = graph.history(id).stop();
+        return stop == null ? id : id + " (" + Texts.word(stop.kind()) + ")";
     }
 
-    private static String who(String holder) {
-        return holder.isEmpty() ? "another member" : Refusal.quote(holder);
-    }
-
-    private CompletableFuture<Attempt> attempt(String id) {
+    private CompletableFuture<Boolean> attempt(String id, Predicate<Task> allowed) {
         return tasks.take(id)
-                .thenCompose(won -> won
-                        ? peers.askAll(IS_DONE, id).thenApply(answers -> judge(id, answers))
-                        : completedFuture(Attempt.HELD));
-    }
-
-    private Attempt judge(String id, List<Peers.Answer> answers) {
-        List<Peers.Answer> knowing =
-                answers.stream().filter(answer -> YES.equals(answer.text())).toList();
-        if (graph.isDone(id) || !knowing.isEmpty()) {
-            tasks.release(id);
-            knowing.stream().limit(1).forEach(answer -> fetchFrom(answer.member()));
-            return Attempt.DONE;
-        }
-        for (Peers.Answer answer : answers) {
-            if (answer.text() == null) {
-                tasks.release(id);
-                throw new Refusal(Refusal.quote(answer.member()) + " does not answer, and may know that " + id
-                        + " is done. Try again.");
-            }
-        }
-        return tasks.holds(id) ? Attempt.WON : Attempt.HELD;
-    }
-
-    private void fetchFrom(String member) {
-        var unused = cluster.state().caughtUp(member);
-    }
-
-    /** Completes with the claimed paths that cover the wanted ones. On failure, gives back the task and all new paths. */
-    private CompletableFuture<List<String>> takePaths(String id, List<String> wanted) {
-        List<String> before = paths.own();
-        List<String> held = new ArrayList<>();
-        CompletableFuture<Void> all = completedFuture(null);
-        for (String path : wanted) {
-            all = all.thenCompose(earlier -> takePath(path)).thenAccept(held::add);
-        }
-        return all.whenCompleteAsync(
-                        (done, failure) -> {
-                            if (failure != null) {
+                .thenCompose(won -> !won
+                        ? completedFuture(false)
+                        : freeOnFailure(id, refresh(id)).thenApply(fresh -> {
+                            if (!allowed.test(task(id))) {
                                 tasks.release(id);
-                                held.stream()
-                                        .filter(path -> !before.contains(path))
-                                        .forEach(paths::release);
                             }
-                        },
-                        loop)
-                .thenApply(done -> {
-                    List<String> distinct = held.stream().distinct().toList();
-                    // A path that serves two purposes stays until it is released by name.
-                    distinct.forEach(path -> taskOfPath.put(path, before.contains(path) ? "" : id));
-                    inbox.want(List.of());
-                    return distinct;
-                });
+                            return tasks.holds(id);
+                        }));
     }
 
-    private CompletableFuture<String> takePath(String path) {
-        for (String own : paths.own()) {
-            if (ProjectPaths.covers(own, path)) {
-                return completedFuture(own);
-            }
-            if (ProjectPaths.covers(path, own)) {
-                throw new Refusal("You hold " + Refusal.quote(own) + ", which is in " + Refusal.quote(path)
-                        + ". Release that first.");
-            }
+    private <T> CompletableFuture<T> freeOnFailure(String id, CompletableFuture<T> operation) {
+        return operation.whenCompleteAsync(
+                (result, failure) -> {
+                    if (failure != null) {
+                        free(id, List.of());
+                    }
+                },
+                loop);
+    }
+
+    /** Stores a task's result or failure, and releases the task. If the claim is missing, as after a restart, it is taken first. */
+    CompletableFuture<Board.Claimed> finish(String id, boolean success, String text, List<String> more) {
+        List<String> named = paths.normalize(more);
+        return inTurn(() -> change(
+                id,
+                task -> retake(task, success)
+                        .thenCompose(held -> end(
+                                id,
+                                named,
+                                success
+                                        ? graph.putResult(
+                                                id,
+                                                new Item(
+                                                        author.name,
+                                                        author.stamp(),
+                                                        text,
+                                                        List.of(),
+                                                        tasks.agreed(id),
+                                                        ""))
+                                        : graph.changeStage(
+                                                id, author.step(graph.history(id), Step.Kind.FAILED, text))))));
+    }
+
+    private CompletableFuture<Void> retake(Task task, boolean success) {
+        if (tasks.holds(task.id())) {
+            return completedFuture(null);
         }
-        return paths.take(path).thenApply(won -> {
-            if (won) {
-                return path;
-            }
-            inbox.want(List.of(path));
-            SortedMap<String, String> rivals = paths.rivals(path);
-            String taken = rivals.isEmpty() ? path : rivals.firstKey();
-            throw new Refusal(Refusal.quote(taken) + " is held by " + who(rivals.getOrDefault(taken, ""))
-                    + ", so nothing was claimed. Do other work, send the holder a message, or call wait, which returns"
-                    + " when it is free.");
+        Predicate<Task> allowed = success ? Work::canSucceed : Work::canBegin;
+        boolean taken = !task.holder().isEmpty() || task.history().wasTakenFrom(author.name);
+        if (task.stage().isClosed() ? !allowed.test(task) : taken) {
+            throw Refusals.resultNotSaved(task);
+        }
+        return take(task.id(), allowed);
+    }
+
+    /** Releases a task once the others have the write that says why. */
+    private CompletableFuture<Board.Claimed> end(String id, List<String> named, CompletableFuture<Void> write) {
+        int agreed = tasks.agreed(id);
+        begun.remove(id);
+        return freeOnFailure(id, peers.replicate(write)).thenApply(shared -> {
+            inbox.announceAgain();
+            return new Board.Claimed(id, free(id, named), agreed, true);
         });
-    }
-
-    /**
-     * Stores a task's result, and releases the task. If the claim is missing, as after a restart, it is taken first.
-     *
-     * @param result makes the result from the number of members that agreed to the claim
-     */
-    CompletableFuture<Board.Claimed> finish(String id, IntFunction<Item> result, List<String> more) {
-        List<String> normal = normalize(more);
-        return inTurn(() -> (tasks.holds(id) ? CompletableFuture.<Void>completedFuture(null) : retake(id))
-                .thenCompose(held -> {
-                    int agreed = tasks.agreed(id);
-                    return peers.replicate(graph.putResult(id, result.apply(agreed)))
-                            .thenApply(shared -> new Board.Claimed(id, giveBack(id, normal), agreed));
-                }));
-    }
-
-    private CompletableFuture<Void> retake(String id) {
-        if (graph.task(id, tasks::holder).stage() == Task.Stage.DONE) {
-            throw new Refusal(id + " is already done, so this result was not saved. Compare it with the one that status"
-                    + " shows, and keep what is new with note_write.");
-        }
-        return take(id);
     }
 
     /** Gives back a task, unless the id is empty, and paths. */
-    CompletableFuture<Board.Claimed> release(String id, List<String> named) {
-        List<String> normal = normalize(named);
+    CompletableFuture<Board.Claimed> release(String id, String reason, List<String> more) {
+        List<String> named = paths.normalize(more);
         return inTurn(() -> {
-            boolean held = tasks.holds(id);
-            List<String> freed = giveBack(id, normal);
-            if (!held && freed.isEmpty()) {
-                throw new Refusal("You hold none of that, so nothing was released. status shows who holds what.");
+            dropLost();
+            History history = graph.history(id);
+            Step open = history.openClaim();
+            boolean heldBeforeRestart =
+                    open != null && open.by().equals(author.name) && task(id).stage() == Task.Stage.READY;
+            if (tasks.holds(id) || heldBeforeRestart) {
+                return end(id, named, graph.putSteps(id, List.of(author.step(history, Step.Kind.GIVEN_BACK, reason))));
             }
-            return completedFuture(new Board.Claimed(held ? id : "", freed, 0));
+            List<String> freed = reason.isEmpty() ? free(id, named) : List.of();
+            if (freed.isEmpty()) {
+                throw new Refusal(
+                        heldTogether.isEmpty() || !id.isEmpty()
+                                ? "You hold none of that, so nothing was released."
+                                : "Nothing was released: this server has held several tasks at once, so their paths are released only with the task.",
+                        "status shows who holds what.",
+                        "");
+            }
+            inbox.announceAgain();
+            return completedFuture(new Board.Claimed("", freed, 0, true));
         });
     }
 
-    private List<String> giveBack(String id, List<String> named) {
+    /** Releases a task, its paths, and those of the named paths that cannot be another caller's. Returns the paths. */
+    private List<String> free(String id, List<String> named) {
+        List<String> freed = paths.release((path, owner) -> {
+            boolean isNamed = named.stream().anyMatch(one -> ProjectPaths.covers(one, path));
+            return owner.isEmpty()
+                    ? isNamed
+                    : owner.equals(id) || (isNamed && id.isEmpty() && !heldTogether.contains(owner));
+        });
         tasks.release(id);
-        List<String> freed = paths.own().stream()
-                .filter(own -> (!id.isEmpty() && id.equals(taskOfPath.get(own)))
-                        || named.stream().anyMatch(path -> ProjectPaths.covers(path, own)))
-                .toList();
-        freed.forEach(paths::release);
-        taskOfPath.keySet().retainAll(paths.own());
-        inbox.announceAgain();
+        begun.remove(id);
+        heldTogether.remove(id);
         return freed;
     }
 
     void releaseAll() {
+        begun.clear();
+        paths.release((path, owner) -> true);
         tasks.own().forEach(tasks::release);
-        paths.own().forEach(paths::release);
     }
 
-    /** Gives up the tasks that another member has finished, as the other side of a split may have. */
-    void dropFinished() {
-        if (!last.isDone()) {
-            return;
-        }
-        for (String id : tasks.own()) {
-            if (graph.isDone(id)) {
-                tasks.release(id);
-                inbox.lostTask(id);
-            }
+    /** Gives up the tasks that others have finished, cancelled or taken back. */
+    void dropLost() {
+        List.copyOf(begun.keySet()).stream().filter(this::isLost).forEach(this::lose);
+    }
+
+    private boolean isLost(String id) {
+        Integer number = begun.get(id);
+        History history = graph.history(id);
+        return number == null
+                || !tasks.holds(id)
+                || graph.isDone(id)
+                || history.stop() != null
+                || history.endsClaim(number);
+    }
+
+    private void lose(String id) {
+        if (begun.containsKey(id)) {
+            free(id, List.of()).forEach(inbox::lostPath);
+            inbox.lostTask(id);
         }
     }
 }

@@ -42,8 +42,12 @@ final class Session {
 
     Session(SimulatedClusters sim, int node, boolean readOnly) {
         this.sim = sim;
-        this.board = Board.open(sim.cluster(node), sim.scheduler(node), sim.clock(node), new Random(node));
-        this.server = new McpServer(new Tools(CompletableFuture.completedFuture(board), path -> path, readOnly));
+        this.board = Board.open(
+                sim.cluster(node),
+                sim.scheduler(node),
+                sim.clock(node),
+                new Random(node + sim.now().toNanos()));
+        this.server = new McpServer(new Tools(CompletableFuture.completedFuture(board), readOnly));
     }
 
     /** Starts one on each machine, and lets all see each other. */
@@ -79,6 +83,14 @@ final class Session {
         return call("task_add", "title", title, "after", List.of(after))
                 .get("task")
                 .asText();
+    }
+
+    String stage(String id) {
+        return call("status", "task", id).get("stage").asText();
+    }
+
+    String claimNext() {
+        return call("claim").get("task").asText();
     }
 
     void assertRefused(String words, String tool, Object... arguments) {

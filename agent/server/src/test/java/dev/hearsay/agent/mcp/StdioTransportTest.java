@@ -50,7 +50,7 @@ class StdioTransportTest {
                 "{\"jsonrpc\":\"2.0\",\"id\":1,",
                 "[".repeat(100_000),
                 PING + PING,
-                "[" + PING + "]",
+                "[]",
                 "17",
                 "{\"jsonrpc\":\"2.0\",\"id\":null,\"method\":\"ping\"}",
                 request(1, "resources/list", ""),
@@ -62,6 +62,38 @@ class StdioTransportTest {
         assertEquals(
                 List.of(-32700, -32700, -32700, -32600, -32600, -32600, -32601, -32602, 0),
                 answers.stream().map(answer -> answer.at("/error/code").asInt()).toList());
+    }
+
+    @Test
+    void revision20250326ConnectsAndGetsOneReplyToABatch() throws Exception {
+        String notification = "{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}";
+        String initialize = request(1, "initialize", "\"protocolVersion\":\"2025-03-26\"");
+        List<JsonNode> answers = serve(
+                initialize,
+                "[" + notification + "]",
+                List.of(PING, notification, request(2, "tools/list", ""), "17", initialize)
+                        .toString(),
+                Collections.nCopies(101, PING).toString());
+        assertEquals("2025-03-26", answers.get(0).at("/result/protocolVersion").asText());
+        assertEquals(List.of("p", "2", "1"), answers.get(1).findValuesAsText("id"));
+        assertEquals(List.of("-32600", "-32600"), answers.get(1).findValuesAsText("code"));
+        assertTrue(answers.get(2).at("/error/message").asText().contains("1 to 100"));
+    }
+
+    @Test
+    void everyToolSaysWhetherItWritesOrOverwrites() throws Exception {
+        for (JsonNode tool : serve(request(1, "tools/list", "")).get(0).at("/result/tools")) {
+            String name = tool.get("name").asText();
+            assertEquals(
+                    name.equals("note_read"),
+                    tool.at("/annotations/readOnlyHint").asBoolean(false),
+                    name);
+            assertEquals(
+                    List.of("task_add", "note_write").contains(name),
+                    tool.at("/annotations/destructiveHint").asBoolean(true),
+                    name);
+            assertFalse(tool.at("/annotations/openWorldHint").asBoolean(true), name);
+        }
     }
 
     @Test
@@ -112,8 +144,7 @@ class StdioTransportTest {
 
     private static List<JsonNode> serve(CompletableFuture<Board> board, InputStream in) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        new StdioTransport(new McpServer(new Tools(board, path -> path, false)), new PrintStream(out, false, UTF_8))
-                .serve(in);
+        new StdioTransport(new McpServer(new Tools(board, false)), new PrintStream(out, false, UTF_8)).serve(in);
         List<JsonNode> answers = new ArrayList<>();
         for (String line : out.toString(UTF_8).lines().toList()) {
             answers.add(Session.JSON.readTree(line));

@@ -153,7 +153,7 @@ class ToolsTest {
         assertEquals(
                 "src/main",
                 ann.call("claim", "paths", "src/main/A.java").at("/paths/0").asText());
-        ann.assertRefused("Release that first", "claim", "paths", "src");
+        ann.call("claim", "paths", "src");
         ann.call("release", "paths", ".");
         assertEquals(
                 ".",
@@ -235,13 +235,19 @@ class ToolsTest {
         for (String path : List.of("../x", "a/../../x", "/etc/hosts", "~/x", "C:\\x")) {
             ann.assertRefused("outside the project", "claim", "task", a, "paths", List.of("fine", path));
         }
-        ann.assertRefused("not a plain path", "claim", "paths", List.of("src/**"));
+        ann.assertRefused("control character", "claim", "paths", List.of("a\nb"));
         ann.assertRefused("array of strings", "claim", "paths", List.of(1));
         ann.assertRefused("is empty", "task_add", "title", " ");
         ann.assertRefused("limit is 4000", "task_add", "title", "\u00e9".repeat(2001));
         ann.assertRefused("needs the argument title", "task_add");
-        ann.assertRefused("Use title, after, task", "task_add", "name", "d");
+        ann.assertRefused("Use title, after, priority, task", "task_add", "name", "d");
         ann.assertRefused("is not here", "send", "text", "hi", "to", "nobody");
+        ann.assertRefused("urgent, high, normal, low", "task_add", "task", a, "priority", "soon");
+        ann.assertRefused("Nothing to change", "task_add", "task", a);
+        ann.assertRefused("call of their own", "task_add", "task", a, "action", "cancel", "title", "b");
+        ann.assertRefused("Nobody holds", "task_add", "task", a, "action", "take_back");
+        ann.assertRefused("can be reopened", "task_add", "task", a, "action", "reopen");
+        ann.assertRefused("needs result", "release", "task", a, "outcome", "failed");
         ann.assertRefused("whole number", "wait", "seconds", -1);
         ann.assertRefused("no list", "status", "list", "all");
         assertEquals(before, ann.call("status"));
@@ -293,8 +299,9 @@ class ToolsTest {
     @Test
     void theDefinitionsStayShort() {
         // At four bytes a token. Tokenizers take a little more for this text.
-        int bytes = JsonValues.write(
-                        Arrays.stream(Tool.values()).map(Tool::definition).toList())
+        int bytes = JsonValues.write(Arrays.stream(Tool.values())
+                        .map(tool -> tool.definition(false))
+                        .toList())
                 .length;
         assertTrue(bytes < 4 * 1_500, bytes + " bytes");
     }
@@ -304,7 +311,7 @@ class ToolsTest {
         SimulatedClusters alone = SimulatedClusters.of(1).start();
         Session session = new Session(alone, 0, false);
         CompletableFuture<Board> starting = new CompletableFuture<>();
-        Tools tools = new Tools(starting, path -> path, false);
+        Tools tools = new Tools(starting, false);
         var both = CompletableFuture.allOf(
                 tools.introduce("editor"), tools.call(Tool.STATUS, Map.of(), "", session.cancelled));
         starting.complete(session.board);

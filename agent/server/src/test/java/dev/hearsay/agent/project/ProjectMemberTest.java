@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.tasks.Board;
+import dev.hearsay.agent.tasks.Note;
 import dev.hearsay.agent.tasks.Overview;
 import dev.hearsay.net.Await;
 import dev.hearsay.net.Ports;
@@ -73,19 +74,15 @@ class ProjectMemberTest {
 
         Board board = start(Map.of()).board();
         assertEquals(List.of("early done", "late ready"), tasks(board));
-        assertEquals(List.of("plan"), List.copyOf(board.notes().join().keySet()));
-        assertEquals("new", board.note("plan").join().text());
+        assertEquals(
+                List.of("plan"), board.notes().join().stream().map(Note::key).toList());
+        assertEquals("new", board.note("plan").join().current().text());
     }
 
     /** Two processes wrote the fixture. One left, and the other went on until it was killed. It is never written anew. */
     @Test
     void aFolderOfVersionOneOpens() throws Exception {
-        Path folder = Files.createDirectories(ProjectMember.folder(data, SHOP));
-        try (Stream<Path> files = Files.list(Path.of("src/test/resources/project-v1"))) {
-            for (Path file : files.toList()) {
-                Files.copy(file, folder.resolve(file.getFileName()));
-            }
-        }
+        Path folder = copyFixture("project-v1");
         byte[] key = Files.readAllBytes(folder.resolve("keyring.json"));
         Board board = start(Map.of()).board();
         assertEquals(
@@ -94,7 +91,7 @@ class ProjectMemberTest {
         Overview all = board.overview().join();
         assertEquals("see schema.sql", all.results(all.tasks().get(0)).get(0).text());
         assertEquals(2, all.results(all.tasks().get(0)).get(0).agreed());
-        assertEquals("the second", board.note("plan").join().text());
+        assertEquals("the second", board.note("plan").join().current().text());
         assertArrayEquals(key, Files.readAllBytes(folder.resolve("keyring.json")));
     }
 
@@ -129,18 +126,7 @@ class ProjectMemberTest {
         start(flags).board().add("from the desk", List.of()).join();
         start(flags);
         start(Map.of());
-        ProjectMember laptop = ProjectMember.start(
-                data.resolve("laptop"),
-                SHOP,
-                "laptop",
-                Map.of(
-                        Setting.BIND,
-                        List.of("127.0.0.1:0"),
-                        Setting.JOIN,
-                        List.of(desk),
-                        Setting.ENCRYPT,
-                        List.of(KEY)));
-        running.add(laptop);
+        ProjectMember laptop = laptop(desk);
         awaitMembers(4);
         Await.until(
                 "the task arrives",
@@ -161,6 +147,113 @@ class ProjectMemberTest {
         awaitMembers(2);
     }
 
+    /** Release 0.4 wrote the fixture and its export. Neither is ever written anew. */
+    @Test
+    void aFolderWithHistoriesAndVersionsOfNotesOpens() throws Exception {
+        copyFixture("project-v1-history");
+        assertEquals(
+                Files.readAllLines(Path.of("src/test/resources/board-v1.jsonl")),
+                start(Map.of()).board().exportLines().join());
+    }
+
+    @Test
+    void aProcessThatCannotBeReachedIsNamedAndItsStoreIsRead() throws Exception {
+        ProjectMember silent = start(Map.of());
+        silent.board().add("stored", List.of()).join();
+        silent.cluster().close();
+        Board board = start(Map.of()).board();
+        assertEquals(List.of("stored ready"), tasks(board));
+        assertTrue(board.warnings().join().toString().contains(silent.board().self()));
+    }
+
+    @Test
+    void anAssistantKeepsItsNameAndMailWhileOthersComeAndGo() throws Exception {
+        ProjectMember first = assistant("editor");
+        ProjectMember second = assistant("editor");
+        end(first);
+        end(second);
+        Board other = assistant("terminal").board();
+        String name = second.board().self();
+        assertEquals(List.of(name), other.send("welcome back", name).join().absent());
+        Board back = assistant("editor").board();
+        assertEquals(name, back.self());
+        assertEquals(
+                "welcome back",
+                back.await(Duration.ofMinutes(1)).join().messages().get(0).text());
+        assertEquals(first.board().self(), assistant("editor").board().self());
+    }
+
+    @Test
+    void anotherMachineJoinsAfterTheFirstProcessHasEnded() throws Exception {
+        String desk = "127.0.0.1:" + Ports.free();
+        ProjectMember first = start(Map.of(Setting.BIND, List.of(desk), Setting.ENCRYPT, List.of(KEY)));
+        start(Map.of()).board().claim("", List.of("src")).join();
+        end(first);
+        Board laptop = laptop(desk).board();
+        Await.until(
+                "the claim arrives",
+                Duration.ofMinutes(2),
+                () -> laptop.overview().join().paths().containsKey("src"));
+        assertEquals(
+                List.of(),
+                start(Map.of()).board().warnings().join().stream()
+                        .filter(one -> one.contains(desk))
+                        .toList());
+        awaitMembers(3);
+    }
+
+    @Test
+    void anUnreachedSeedAndAPortOfAnotherProjectAreNamed() throws Exception {
+        String desk = "127.0.0.1:" + Ports.free();
+        Board laptop = laptop(desk).board();
+        assertTrue(laptop.warnings().join().toString().contains("Cannot reach " + desk));
+        start(Map.of(Setting.BIND, List.of(desk), Setting.ENCRYPT, List.of(KEY)))
+                .board()
+                .add("a", List.of())
+                .join();
+        Await.until(
+                "the warning ends",
+                Duration.ofMinutes(2),
+                () -> laptop.warnings().join().isEmpty());
+        ProjectMember blog =
+                ProjectMember.start(data, new Project(data, data), "blog", Map.of(Setting.BIND, List.of(desk)));
+        running.add(blog);
+        assertTrue(blog.board().warnings().join().toString().contains("its own port"));
+    }
+
+    private Path copyFixture(String name) throws IOException {
+        Path folder = Files.createDirectories(ProjectMember.folder(data, SHOP));
+        try (Stream<Path> files = Files.list(Path.of("src/test/resources", name))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, folder.resolve(file.getFileName()));
+            }
+        }
+        return folder;
+    }
+
+    private ProjectMember laptop(String desk) throws Exception {
+        ProjectMember member = ProjectMember.start(
+                data.resolve("laptop"),
+                SHOP,
+                "laptop",
+                Map.of(
+                        Setting.BIND,
+                        List.of("127.0.0.1:0"),
+                        Setting.JOIN,
+                        List.of(desk),
+                        Setting.ENCRYPT,
+                        List.of(KEY)));
+        running.add(member);
+        return member;
+    }
+
+    private ProjectMember assistant(String client) throws Exception {
+        ProjectMember member = ProjectMember.startAssistant(data, SHOP, client, Map.of());
+        running.add(member);
+        member.board().introduce(client).join();
+        return member;
+    }
+
     private ProjectMember start(Map<Setting, List<String>> flags) throws Exception {
         ProjectMember member = ProjectMember.start(data, SHOP, "shop", flags);
         running.add(member);
@@ -177,7 +270,10 @@ class ProjectMemberTest {
                 "all see all",
                 Duration.ofSeconds(60),
                 () -> running.stream()
-                        .allMatch(member -> member.cluster().members().size() == count));
+                        .allMatch(member -> member.cluster().members().stream()
+                                        .filter(one -> one.status().live())
+                                        .count()
+                                == count));
     }
 
     private static List<String> tasks(Board board) {

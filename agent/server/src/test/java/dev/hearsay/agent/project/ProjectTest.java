@@ -27,6 +27,12 @@ class ProjectTest {
         for (Path folder : List.of(main, main.resolve("src"), temp.resolve("fix"))) {
             assertEquals(before, Project.of(folder).folderName(), folder.toString());
         }
+        git(main, "worktree", "add", ".worktrees/inner");
+        git(main, "init", "vendor");
+        for (Path tree : List.of(main, main.resolve(".worktrees/inner"), temp.resolve("fix"))) {
+            assertEquals("./src/cart.ts", Project.of(main).relative(tree + "/src/cart.ts"));
+            assertEquals("./vendor/a.c", Project.of(tree).relative(main + "/vendor/a.c"));
+        }
         assertEquals("fix", Project.of(temp.resolve("fix")).label());
         assertNotEquals(
                 before,

@@ -12,22 +12,36 @@ import org.junit.jupiter.api.Test;
 class BoardUnderFaultsTest {
     @Test
     void killsLoseNoTaskAndDoubleNoneAndTheWorkOfTheDeadComesBack() {
-        List<Crew> crews = run(false, 6);
+        List<Crew> crews = run(false, false, 6);
         assertTrue(crews.size() == 1 || crews.stream().anyMatch(crew -> crew.inherited > 0), "no holder was killed");
     }
 
     @Test
     void splitsAndPausesLoseNeitherATaskNorOneOfTwoResults() {
-        List<Crew> crews = run(true, 16);
+        List<Crew> crews = run(true, false, 16);
         assertTrue(crews.size() == 1 || crews.stream().anyMatch(crew -> crew.doubled > 0), "no split doubled a task");
     }
 
-    private static List<Crew> run(boolean splits, int fewer) {
+    @Test
+    void aPlanThatChangesUnderKillsGivesOutNeitherAStoppedTaskNorItsDependants() {
+        List<Crew> crews = run(false, true, 6);
+        assertTrue(
+                crews.size() == 1
+                        || crews.stream().anyMatch(crew -> crew.plan.seen.size() == 5 && crew.plan.checkedClaims > 0),
+                "no crew made all five kinds of change");
+    }
+
+    @Test
+    void aPlanThatChangesInSplitsLosesNoHistory() {
+        run(true, true, 16);
+    }
+
+    private static List<Crew> run(boolean splits, boolean replans, int fewer) {
         Long only = Long.getLong("hearsay.seed");
         int count = Math.max(4, Integer.getInteger("hearsay.seeds", 80) / fewer);
         return (only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only))
                 .mapToObj(seed -> {
-                    Crew crew = new Crew(seed, splits);
+                    Crew crew = new Crew(seed, splits, replans);
                     crew.run();
                     return crew;
                 })

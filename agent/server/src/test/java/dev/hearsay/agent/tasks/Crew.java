@@ -8,6 +8,7 @@ import dev.hearsay.sim.cluster.StoreCopy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -23,6 +25,8 @@ import java.util.stream.Collectors;
  *
  * <p>Kills favour the moment after a write was acknowledged, and half of them lose the disk. With even seeds, state spreads
  * only once a second, so that a claim's end overtakes the result.
+ *
+ * <p>A crew that replans also fails, gives back, cancels, takes back and reopens tasks, until the faults end.
  */
 final class Crew {
     private static final int MACHINES = 5;
@@ -33,6 +37,7 @@ final class Crew {
     private final SimulatedClusters sim;
     private final Random random;
     private final boolean splits;
+    private final boolean replans;
     private final List<Worker> workers = new ArrayList<>();
     private final Map<String, List<String>> added = new LinkedHashMap<>();
     private final Map<String, List<Finish>> finished = new LinkedHashMap<>();
@@ -45,9 +50,15 @@ final class Crew {
 
     int doubled;
 
+    final PlanModel plan = new PlanModel();
+
+    /** A task may be done by the time that its reopening takes effect, and is then done again. */
+    private final Set<String> mayBeRedone = new HashSet<>();
+
     private final Map<String, Worker> lastHolder = new HashMap<>();
 
-    Crew(long seed, boolean splits) {
+    Crew(long seed, boolean splits, boolean replans) {
+        this.replans = replans;
         this.random = new Random(seed);
         this.splits = splits;
         StateConfig slow = StateConfig.DEFAULTS.with(state -> state.mode = StateConfig.Mode.PULL);
@@ -100,9 +111,16 @@ final class Crew {
         Set<String> done = board.tasks(Task.Stage.DONE).stream().map(Task::id).collect(Collectors.toSet());
         added.keySet().forEach(id -> worker.require(done.contains(id), id + " is lost or not done"));
         finished.forEach((id, all) -> all.forEach(finish -> worker.require(
-                board.results().get(id).stream().anyMatch(kept -> kept.text().equals(finish.result)),
+                board.results().get(id).stream().anyMatch(kept -> kept.text().equals(finish.result))
+                        || (replans
+                                && board.tasks().stream()
+                                        .flatMap(task -> task.history().steps().stream())
+                                        .anyMatch(step -> step.text().equals(finish.result))),
                 "the result '" + finish.result + "' is lost")));
-        doubled = (int) finished.values().stream().filter(all -> all.size() > 1).count();
+        board.tasks().forEach(task -> worker.require(plan.isComplete(task), task.id() + " has lost history"));
+        doubled = (int) finished.entrySet().stream()
+                .filter(all -> all.getValue().size() > 1 && !mayBeRedone.contains(all.getKey()))
+                .count();
         worker.require(splits || doubled == 0, "a task was done twice");
     }
 
@@ -173,10 +191,58 @@ final class Crew {
                 add();
                 return;
             }
+            if (replans && faults && random.nextInt(3) == 0) {
+                then(board.overview(), this::steer, this::step);
+                return;
+            }
             Map<String, List<Finish>> known = new HashMap<>();
             finished.forEach((id, all) ->
                     known.put(id, all.stream().filter(one -> seesLive(one.by)).toList()));
             then(board.claim("", List.of()), claimed -> work(claimed.task(), known), this::idle);
+        }
+
+        void steer(Overview all) {
+            List<Task> open = all.tasks().stream()
+                    .filter(task -> task.stage() != Task.Stage.DONE)
+                    .toList();
+            if (open.isEmpty()) {
+                later(100, this::step);
+                return;
+            }
+            Task task = open.get(random.nextInt(open.size()));
+            if (task.stage().isClosed()) {
+                reopen(task.id());
+            } else if (random.nextBoolean()) {
+                change(task.id(), Step.Kind.CANCELLED, why -> board.steer(task.id(), Board.Action.CANCEL, why));
+            } else {
+                change(task.id(), Step.Kind.TAKEN_BACK, why -> board.steer(task.id(), Board.Action.TAKE_BACK, why));
+            }
+        }
+
+        void reopen(String id) {
+            if (lastToFinish.containsKey(id)) {
+                mayBeRedone.add(id);
+            }
+            change(id, Step.Kind.REOPENED, why -> board.steer(id, Board.Action.REOPEN, why));
+        }
+
+        void change(String id, Step.Kind kind, Function<String, CompletableFuture<?>> call) {
+            PlanModel.Change change = plan.begin(id, kind, board.self() + " at " + sim.now());
+            then(
+                    call.apply(change.reason()),
+                    done -> {
+                        plan.end(change, true);
+                        if (kind == Step.Kind.CANCELLED || kind == Step.Kind.TAKEN_BACK) {
+                            workers.stream()
+                                    .filter(other -> other.holds.equals(id))
+                                    .forEach(other -> other.holds = "");
+                        }
+                        acknowledged();
+                    },
+                    () -> {
+                        plan.end(change, false);
+                        later(100, this::step);
+                    });
         }
 
         boolean seesLive(Worker other) {
@@ -201,12 +267,15 @@ final class Crew {
         }
 
         void work(String id, Map<String, List<Finish>> known) {
-            require(splits || !finished.containsKey(id), id + " was given out after it was done");
+            require(splits || plan.mayBeGivenOut(id), id + " was given out although it had failed or was cancelled");
+            boolean reopened = mayBeRedone.contains(id);
+            boolean beingTaken = plan.isPending(id, Step.Kind.TAKEN_BACK) || plan.isPending(id, Step.Kind.CANCELLED);
+            require(splits || reopened || !finished.containsKey(id), id + " was given out after it was done");
             require(
-                    known.getOrDefault(id, List.of()).stream().noneMatch(finish -> seesLive(finish.by)),
+                    reopened || known.getOrDefault(id, List.of()).stream().noneMatch(finish -> seesLive(finish.by)),
                     id + " was given out although a live member had done it");
             require(
-                    splits || workers.stream().noneMatch(other -> other.ready && other.holds.equals(id)),
+                    splits || beingTaken || workers.stream().noneMatch(other -> other.ready && other.holds.equals(id)),
                     id + " has two holders");
             require(
                     lastToFinish.keySet().containsAll(added.getOrDefault(id, List.of())),
@@ -214,16 +283,28 @@ final class Crew {
             Worker before = lastHolder.put(id, this);
             inherited += before != null && !before.ready ? 1 : 0;
             holds = id;
-            later(splits ? 12_000 : 1500, () -> finish(id));
+            later(splits ? 12_000 : 1500, () -> end(id));
+        }
+
+        void end(String id) {
+            holds = "";
+            switch (replans && faults ? random.nextInt(4) : 2) {
+                case 0 -> change(id, Step.Kind.FAILED, why -> board.fail(id, why, List.of()));
+                case 1 -> change(id, Step.Kind.GIVEN_BACK, why -> board.release(id, why, List.of()));
+                default -> finish(id);
+            }
         }
 
         void finish(String id) {
             String result = id + " by " + board.self() + " at " + sim.now();
             lastToFinish.put(id, this);
-            holds = "";
+            if (plan.isPending(id, Step.Kind.REOPENED)) {
+                mayBeRedone.add(id);
+            }
             then(
                     board.finish(id, result, List.of()),
                     done -> {
+                        require(splits || !plan.isCancelled(id), id + " was done although it was cancelled");
                         finished.computeIfAbsent(id, none -> new ArrayList<>()).add(new Finish(this, result));
                         acknowledged();
                     },
@@ -243,6 +324,12 @@ final class Crew {
                     all -> {
                         sawAllDone =
                                 all.tasks(Task.Stage.DONE).size() == all.tasks().size();
+                        for (Task task : all.tasks()) {
+                            if (!faults && task.stage().isClosed() && task.stage() != Task.Stage.DONE) {
+                                reopen(task.id());
+                                return;
+                            }
+                        }
                         then(board.await(Duration.ofSeconds(added.size() < TASKS ? 1 : 5)), news -> step(), this::step);
                     },
                     this::step);

@@ -1,7 +1,9 @@
 package dev.hearsay.agent.http.routes;
 
 import static io.netty.handler.codec.http.HttpMethod.GET;
+import static io.netty.handler.codec.http.HttpMethod.PATCH;
 import static io.netty.handler.codec.http.HttpMethod.POST;
+import static java.util.Objects.requireNonNullElse;
 
 import dev.hearsay.agent.A2aCards;
 import dev.hearsay.agent.config.Setting;
@@ -14,12 +16,17 @@ import dev.hearsay.agent.mcp.HttpTransport;
 import dev.hearsay.agent.mcp.McpServer;
 import dev.hearsay.agent.mcp.Tools;
 import dev.hearsay.agent.tasks.Board;
+import dev.hearsay.agent.tasks.Note;
 import dev.hearsay.agent.tasks.Refusal;
+import dev.hearsay.agent.tasks.Task;
+import dev.hearsay.agent.tasks.Texts;
 import dev.hearsay.api.Cluster;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The routes for AI assistants and those who steer them: MCP, the task board, and the catalog of A2A cards. */
@@ -38,7 +45,42 @@ final class AssistantRoutes {
     record NewTask(
             @Field("What to do") String title,
 
-            @Field(value = "Ids of the tasks that must be done first", optional = true) @Nullable List<String> after) {}
+            @Field(value = "Ids of the tasks that must be done first", optional = true) @Nullable List<String> after,
+
+            @Field(value = "urgent, high, normal or low", optional = true) @Nullable String priority) {}
+
+    record TaskEdit(
+            @Field(value = "What to do", optional = true) @Nullable String title,
+
+            @Field(value = "Ids of the tasks that must be done first", optional = true) @Nullable List<String> after,
+
+            @Field(value = "urgent, high, normal or low", optional = true) @Nullable String priority) {}
+
+    record TaskAction(
+            @Field("done, fail, cancel, reopen or take_back")
+            String action,
+
+            @Field(value = "The result or the reason; done and fail need it", optional = true) @Nullable String text) {}
+
+    record NewBoardMessage(
+            String text,
+
+            @Field(value = "An assistant's name; all by default", optional = true) @Nullable String to) {}
+
+    record NoteWrite(
+            String key,
+            @Field("Empty deletes the note") String text,
+
+            @Field("Ids of the versions that it replaces; the others stay")
+            List<String> replaces) {}
+
+    private enum Action {
+        DONE,
+        FAIL,
+        CANCEL,
+        REOPEN,
+        TAKE_BACK
+    }
 
     AssistantRoutes(HttpContext context) {
         this.cluster = context.cluster();
@@ -49,10 +91,27 @@ final class AssistantRoutes {
         return List.of(
                 Route.of(GET, "/v1/tasks", "The task board", this::list)
                         .parameter("limit", "the most tasks of each stage, 1 to " + MAX_LIMIT + "; 100 by default")
+                        .parameter("search", "only the tasks that contain all of these words")
                         .answers(200, TasksBody.class),
                 Route.of(POST, "/v1/tasks", "Adds a task", this::add)
                         .takes(NewTask.class)
                         .answers(201, TasksBody.TaskBody.class),
+                Route.of(PATCH, "/v1/tasks/{id}", "Changes the given fields of a task", this::edit)
+                        .takes(TaskEdit.class)
+                        .answers(200, TasksBody.TaskBody.class),
+                Route.of(POST, "/v1/tasks/{id}/actions", "Finishes, cancels, reopens or takes back a task", this::act)
+                        .takes(TaskAction.class)
+                        .answers(200, TasksBody.TaskBody.class),
+                Route.of(GET, "/v1/board/messages", "The assistants' messages", this::messages)
+                        .answers(200, TasksBody.BoardMessagesBody.class),
+                Route.of(POST, "/v1/board/messages", "Sends a message to assistants", this::send)
+                        .takes(NewBoardMessage.class)
+                        .answers(200, TasksBody.RecipientsBody.class),
+                Route.of(GET, "/v1/board/notes", "The assistants' notes", this::notes)
+                        .answers(200, TasksBody.NotesBody.class),
+                Route.of(POST, "/v1/board/notes", "Writes or deletes a note", this::writeNote)
+                        .takes(NoteWrite.class)
+                        .answers(200, TasksBody.NoteBody.class),
                 Route.of(POST, "/mcp", "A message of the Model Context Protocol, in JSON; needs -mcp", this::mcp)
                         .takesStream()
                         .answers(Route.JSON),
@@ -64,17 +123,80 @@ final class AssistantRoutes {
 
     private void list(Call call) throws IOException, Problem {
         int limit = call.number("limit", DEFAULT_LIMIT, 1, MAX_LIMIT);
-        call.reply(200, TasksBody.of(call.await(board().overview()), limit));
+        call.reply(
+                200,
+                TasksBody.of(
+                        call.await(board().overview()).search(requireNonNullElse(call.parameter("search"), "")),
+                        limit));
     }
 
     private void add(Call call) throws IOException, Problem {
         NewTask task = call.body(NewTask.class);
-        Board open = board();
-        Board.Detail added = call.await(
-                open.add(task.title(), task.after() == null ? List.of() : task.after())
-                        .thenCompose(open::detail),
-                failure -> failure instanceof Refusal ? new Problem(400, "refused", failure) : null);
-        call.reply(201, TasksBody.task(added));
+        call.reply(
+                201,
+                TasksBody.task(ask(
+                        call,
+                        open -> open.add(new Board.Fields(
+                                        task.title(), task.after(), Task.Priority.parse(task.priority())))
+                                .thenCompose(open::detail))));
+    }
+
+    private void edit(Call call) throws IOException, Problem {
+        TaskEdit edit = call.body(TaskEdit.class);
+        change(
+                call,
+                (open, id) -> open.edit(
+                        id, new Board.Fields(edit.title(), edit.after(), Task.Priority.parse(edit.priority()))));
+    }
+
+    private void act(Call call) throws IOException, Problem {
+        TaskAction asked = call.body(TaskAction.class);
+        String text = requireNonNullElse(asked.text(), "");
+        change(call, (open, id) -> switch (Texts.choice("action", asked.action(), Action.values())) {
+            case DONE -> open.finish(id, text, List.of());
+            case FAIL -> open.fail(id, text, List.of());
+            case CANCEL -> open.steer(id, Board.Action.CANCEL, text);
+            case REOPEN -> open.steer(id, Board.Action.REOPEN, text);
+            case TAKE_BACK -> open.steer(id, Board.Action.TAKE_BACK, text);
+        });
+    }
+
+    private void change(Call call, BiFunction<Board, String, CompletableFuture<?>> change) throws IOException, Problem {
+        String id = call.path("id");
+        call.reply(200, TasksBody.task(ask(call, open -> change.apply(open, id).thenCompose(done -> open.detail(id)))));
+    }
+
+    private void messages(Call call) throws IOException, Problem {
+        call.reply(200, TasksBody.messages(ask(call, Board::messages)));
+    }
+
+    private void send(Call call) throws IOException, Problem {
+        NewBoardMessage message = call.body(NewBoardMessage.class);
+        call.reply(
+                200,
+                TasksBody.sent(ask(call, open -> open.send(message.text(), requireNonNullElse(message.to(), "")))));
+    }
+
+    private void notes(Call call) throws IOException, Problem {
+        call.reply(200, TasksBody.notes(ask(call, Board::notes)));
+    }
+
+    private void writeNote(Call call) throws IOException, Problem {
+        NoteWrite note = call.body(NoteWrite.class);
+        call.reply(
+                200,
+                TasksBody.note(ask(
+                        call,
+                        open -> open.writeNote(
+                                note.key(),
+                                note.text(),
+                                version -> note.replaces().contains(Note.id(version))))));
+    }
+
+    private <T> T ask(Call call, Function<Board, CompletableFuture<T>> request) throws Problem {
+        return call.await(
+                CompletableFuture.completedFuture(board()).thenCompose(request),
+                failure -> failure instanceof Refusal refusal ? new Problem(400, "refused", refusal.reason()) : null);
     }
 
     private void mcp(Call call) throws IOException, Problem, InterruptedException, ExecutionException {
@@ -94,7 +216,7 @@ final class AssistantRoutes {
         Board open = board();
         synchronized (this) {
             if (transport == null) {
-                Tools tools = new Tools(CompletableFuture.completedFuture(open), path -> path, readOnly);
+                Tools tools = new Tools(CompletableFuture.completedFuture(open), readOnly);
                 transport = new HttpTransport(new McpServer(tools));
             }
             return transport;

@@ -80,6 +80,15 @@ class AssistantRoutesTest {
     }
 
     @Test
+    void aBatchIsAnsweredUnlessItsRevisionHasNone() throws Exception {
+        host.flags.put(Setting.MCP, List.of("on"));
+        String batch = "[" + LIST + "," + LIST.replace(":1", ":2") + "]";
+        assertEquals(List.of("1", "2"), send(200, mcp(batch)).findValuesAsText("id"));
+        send(202, mcp("[{\"jsonrpc\":\"2.0\",\"method\":\"notifications/initialized\"}]"));
+        send(400, mcp(batch).header("MCP-Protocol-Version", "2025-11-25"));
+    }
+
+    @Test
     void theBoardFitsItsSchemaAndRefusesWhatIsWrong() throws Exception {
         OpenApiTest.Session session =
                 new OpenApiTest.Session(server, send(200, Site.request(server, "/v1/openapi.json")));
@@ -94,6 +103,30 @@ class AssistantRoutesTest {
         assertEquals(2, board.at("/ready/total").asInt());
         assertEquals(List.of("a"), board.get("ready").findValuesAsText("title"));
         assertEquals(first, board.at("/blocked/tasks/0/waits_for/0").asText());
+        String task = "/v1/tasks/" + first;
+        assertEquals(
+                "a",
+                session.ask(200, "PATCH", task, "{\"priority\":\"high\"}")
+                        .get("title")
+                        .asText());
+        session.ask(400, "PATCH", task, "{\"priority\":\"soon\"}");
+        session.ask(200, "POST", task + "/actions", "{\"action\":\"fail\",\"text\":\"no password\"}");
+        assertEquals(
+                first + " has failed.",
+                session.ask(400, "POST", task + "/actions", "{\"action\":\"take_back\"}")
+                        .at("/error/message")
+                        .asText());
+        assertEquals(
+                List.of("failed"),
+                session.ask(200, "GET", "/v1/tasks?search=password", "").findValuesAsText("stage"));
+        for (String text : List.of("one", "two")) {
+            session.ask(200, "POST", "/v1/board/notes", "{\"key\":\"k\",\"text\":\"" + text + "\",\"replaces\":[]}");
+        }
+        assertEquals(
+                List.of("two", "one"),
+                session.ask(200, "GET", "/v1/board/notes", "").findValuesAsText("text"));
+        session.ask(400, "POST", "/v1/board/messages", "{\"text\":\"anybody?\"}");
+        session.ask(200, "GET", "/v1/board/messages", "");
         host.notReady = "joining";
         session.ask(503, "GET", "/v1/tasks", "");
         session.ask(503, "GET", "/.well-known/ai-catalog.json", "");
