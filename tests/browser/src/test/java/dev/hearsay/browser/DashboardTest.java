@@ -405,9 +405,37 @@ class DashboardTest {
         browser.says("#tasks-working", "held by orders-2").says("#tasks-ready", HOSTILE);
         browser.says("#tasks-blocked", "after " + second).click("#tasks-done button");
         browser.says("#tasks-done", "See db/schema.sql");
+        steerTheBoard(second);
         browser.accessible("tasks").fits().picture("dashboard-tasks");
         browser.dark(true).size(360, 740).accessible("tasks, on a phone, dark").fits();
         browser.picture("dashboard-tasks-phone-dark").dark(false);
+    }
+
+    private void steerTheBoard(String held) throws IOException, InterruptedException {
+        String row = "[data-key=" + held + "] ";
+        browser.click(row + "button").click(row + "[data-action=edit]").type("#change-title", "Write the migrations");
+        browser.accessible("a task's form").picture("dashboard-tasks-edit");
+        submit().says("#board-messages", "was edited");
+        for (String step : List.of("take_back ready", "cancel cancelled", "reopen ready", "fail failed")) {
+            String[] actionAndStage = step.split(" ", 2);
+            browser.click(row + "[data-action=" + actionAndStage[0] + "]").type("#change-text", "The plan has changed");
+            submit().says("#tasks-" + actionAndStage[1], "Write the migrations");
+        }
+        browser.type("#message-text", "Nobody push to main").click("#message-form button");
+        browser.says("#message-result", "Sent to orders-2").says("#board-messages", "Nobody push to main");
+        browser.click("#note-add").type("#change-key", "plan").type("#change-text", HOSTILE);
+        tool("note_write", "{\"key\":\"plan\",\"text\":\"Keep the old column\"}");
+        submit().says("#board-notes", "2 concurrent versions").click("#board-notes button");
+        browser.says("#board-notes", HOSTILE).says("#board-notes", "Keep the old column");
+        browser.type("#tasks-search", "migrations").says("#page-tasks", "None matches");
+        browser.until("only the match is listed", "return document.querySelectorAll('.stages li').length === 1");
+        browser.type("#tasks-search", " ").says("#tasks-ready", HOSTILE);
+    }
+
+    private Chromium submit() {
+        browser.click("#change-form .primary")
+                .until("the dialog closes", "return !document.querySelector('.board-dialog')");
+        return browser;
     }
 
     private String add(String title, String after) {

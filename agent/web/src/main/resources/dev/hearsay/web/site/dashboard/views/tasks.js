@@ -1,11 +1,13 @@
 /** The task board of AI assistants: who does what, what is ready, and what is blocked. */
+import { query } from "../api.js";
 import { el, setText } from "../common/dom.js";
 import { count, counted } from "../format.js";
 import { cut, shown, visible } from "../text.js";
-import { filledIn, onSubmit } from "./form.js";
 import { memberLink } from "./lines.js";
-import { card, page } from "./parts.js";
+import { card, page, searchField } from "./parts.js";
 import { showRows } from "./rows.js";
+import { addForm, taskButtons } from "./task-forms.js";
+import { messagesCard, notesCard, opener, textBlock } from "./task-texts.js";
 
 /** Claims are in none of the agent's streams, so the page asks this often while it is shown. */
 const REFRESH_MILLIS = 1000;
@@ -16,13 +18,16 @@ const STAGES = [
   { name: "ready", title: "Ready", none: "Nothing waits for an assistant." },
   { name: "blocked", title: "Blocked", none: "Nothing waits for another task." },
   { name: "done", title: "Done", none: "Nothing yet." },
+  { name: "failed", title: "Failed", none: "No task has failed." },
+  { name: "cancelled", title: "Cancelled", none: "No task is cancelled." },
 ];
+const EVENTS = { claimed: "Claimed", given_back: "Given back", taken_back: "Taken back", failed: "Marked failed", cancelled: "Cancelled", done: "Done", reopened: "Reopened", priority: "Priority set" };
 
 /** Makes the page; {element, title(), show(), hide()}. */
 export function tasksView(app) {
-  const view = { board: null, problem: "", open: new Set(), timer: null, reading: false, redraw: () => app.frames.mark("tasks") };
-  const load = () => read(app, view);
-  const parts = skeleton(app, load);
+  const load = () => read(view);
+  const view = { api: app.api, load, board: null, messages: [], notes: [], search: "", problem: "", open: new Set(), timer: null, reading: false, redraw: () => app.frames.mark("tasks") };
+  const parts = skeleton(view);
   app.frames.watch(["tasks"], () => draw(parts, view));
   return {
     element: parts.element,
@@ -36,13 +41,15 @@ export function tasksView(app) {
   };
 }
 
-async function read(app, view) {
+async function read(view) {
   if (view.reading) {
     return;
   }
   view.reading = true;
   try {
-    view.board = await app.api.get(`/v1/tasks?limit=${LIMIT}`);
+    const routes = [`/v1/tasks${query([["limit", LIMIT], ["search", view.search]])}`, "/v1/board/messages", "/v1/board/notes"];
+    const [board, { messages }, { notes }] = await Promise.all(routes.map((route) => view.api.get(route)));
+    Object.assign(view, { board, messages, notes });
     view.problem = "";
   } catch (problem) {
     view.problem = problem.status === 401 ? "" : `The board cannot be read: ${problem.message}`;
@@ -51,50 +58,36 @@ async function read(app, view) {
   view.redraw();
 }
 
-function skeleton(app, load) {
+function skeleton(view) {
   const parts = { note: el("p", { class: "notice", id: "tasks-note", role: "status" }), assistants: el("ul", { id: "assistants" }), stages: new Map() };
   const columns = STAGES.map(({ name, title }) => {
     const stage = { total: el("strong", { class: "end quiet" }), list: el("ul", { id: `tasks-${name}`, class: `tasks ${name}` }), more: el("p", { class: "quiet small" }) };
     parts.stages.set(name, stage);
     return card(`tasks-${name}-title`, title, stage.total, stage.list, stage.more);
   });
+  const search = searchField("tasks-search", "Search tasks");
+  search.setAttribute("aria-label", "Search tasks");
+  search.addEventListener("input", () => {
+    view.search = search.value.trim();
+    view.load();
+  });
+  parts.texts = [messagesCard(view), notesCard(view)];
   parts.board = el(
     "div",
     { class: "column" },
-    el("div", { class: "two wide-left" }, card("assistants-title", "Assistants", null, parts.assistants), card("task-add-title", "Add a task", null, addForm(app, load))),
+    el("div", { class: "two wide-left" }, card("assistants-title", "Assistants", null, parts.assistants), card("task-add-title", "Add a task", null, addForm(view))),
+    search,
     el("div", { class: "stages" }, columns),
+    el("div", { class: "two" }, parts.texts.map((one) => one.element)),
   );
   parts.element = page("tasks", "Tasks", null, parts.note, parts.board);
   return parts;
 }
 
-function addForm(app, load) {
-  const title = el("textarea", { id: "task-title", rows: 2 });
-  const after = el("input", { type: "text", id: "task-after", placeholder: "task ids, optional", autocomplete: "off", spellcheck: false });
-  const result = el("p", { id: "task-result", class: "small", role: "status" });
-  const submit = el("button", { class: "primary" }, "Add");
-  const form = el(
-    "form",
-    { id: "task-form" },
-    el("label", { for: "task-title" }, "What to do"),
-    title,
-    el("label", { for: "task-after" }, "After"),
-    el("div", { class: "row" }, after, submit),
-    result,
-  );
-  onSubmit({ form, submit, result, fields: { title, after } }, async () => {
-    filledIn("title", title);
-    const task = await app.api.send("POST", "/v1/tasks", { title: title.value, after: after.value.split(/[\s,]+/).filter((id) => id !== "") });
-    form.reset();
-    load();
-    return `Added ${task.id}.`;
-  });
-  return form;
-}
-
 function draw(parts, view) {
   const { board } = view;
-  const warning = view.problem || (board?.unreadable > 0 ? `${counted(board.unreadable, "task")} cannot be shown by this release of Hearsay.` : "");
+  const unreadable = board?.unreadable > 0 ? [`${counted(board.unreadable, "task")} cannot be shown by this release of Hearsay.`] : [];
+  const warning = view.problem || [...unreadable, ...(board?.warnings ?? [])].join(" ");
   setText(parts.note, visible(warning) || (board === null ? "Reading the board …" : ""));
   parts.note.classList.toggle("warn", warning !== "");
   parts.board.hidden = board === null;
@@ -102,17 +95,19 @@ function draw(parts, view) {
     return;
   }
   const nobody = el("li", { class: "quiet", "data-key": "" }, "None is here. An assistant joins through ", el("code", {}, "hearsay mcp"), ", or through an agent with ", el("code", {}, "-mcp=on"), ".");
-  showRows(parts.assistants, board.assistants.length > 0 ? board.assistants.map((one) => assistantRow(one, board)) : [nobody]);
+  showRows(parts.assistants, board.assistants.length > 0 ? board.assistants.map((one) => assistantRow(one, board, view.search !== "")) : [nobody]);
+  parts.texts.forEach((one) => one.draw());
   for (const { name, none } of STAGES) {
     const { total, tasks } = board[name];
     const stage = parts.stages.get(name);
     setText(stage.total, count(total));
     showRows(stage.list, tasks.map((task) => taskRow(task, view)));
-    setText(stage.more, total === 0 ? none : total > tasks.length ? `and ${count(total - tasks.length)} more` : "");
+    const empty = view.search === "" ? none : "None matches.";
+    setText(stage.more, total === 0 ? empty : total > tasks.length ? `and ${count(total - tasks.length)} more` : "");
   }
 }
 
-function assistantRow({ name, client, doing }, board) {
+function assistantRow({ name, client, doing }, board, searching) {
   const tasks = board.working.tasks.filter((task) => task.holder === name).map((task) => task.id);
   const paths = board.paths.filter((path) => path.holder === name).map((path) => path.path);
   const held = [...tasks, ...paths];
@@ -121,23 +116,24 @@ function assistantRow({ name, client, doing }, board) {
     "li",
     { "data-key": name },
     el("div", { class: "row" }, memberLink(name), client === "" ? null : el("span", { class: "quiet" }, shown(client)), doing === "" ? null : shown(doing, TITLE_LETTERS)),
-    el("div", { class: "tags" }, held.length === 0 ? el("span", { class: "quiet" }, "holds nothing") : tags, held.length > LIMIT ? `and ${count(held.length - LIMIT)} more` : null),
+    el("div", { class: "tags" }, held.length === 0 ? el("span", { class: "quiet" }, searching ? "holds nothing that matches" : "holds nothing") : tags, held.length > LIMIT ? `and ${count(held.length - LIMIT)} more` : null),
   );
 }
 
 function taskRow(task, view) {
-  const open = view.open.has(task.id);
-  const onclick = () => {
-    if (!view.open.delete(task.id)) {
-      view.open.add(task.id);
-    }
-    view.redraw();
-  };
-  const heading = el("button", { type: "button", class: "plain", "aria-expanded": String(open), onclick }, shown(cut(task.title.trim().split(/\r?\n/)[0], TITLE_LETTERS), TITLE_LETTERS));
-  return el("li", { "data-key": task.id }, heading, el("p", { class: "quiet small" }, el("code", {}, task.id), " ", ...summary(task)), open ? details(task) : null);
+  const last = task.history.findLast((step) => step.event !== "priority");
+  const abandoned = task.stage === "ready" && last?.event === "claimed";
+  const priority = task.priority === "normal" ? null : el("strong", {}, `${task.priority} `);
+  return el(
+    "li",
+    { "data-key": task.id },
+    opener(task.id, view, shown(cut(task.title.trim().split(/\r?\n/)[0], TITLE_LETTERS), TITLE_LETTERS)),
+    el("p", { class: "quiet small" }, el("code", {}, task.id), " ", priority, ...summary(task, last)),
+    view.open.has(task.id) ? [...details(task), taskButtons(task, abandoned, view)] : null,
+  );
 }
 
-function summary({ holder, results, waits_for: waitsFor }) {
+function summary({ stage, holder, results, waits_for: waitsFor }, last) {
   if (results.length > 1) {
     return [el("strong", { class: "twice" }, `done ${results.length} times, in a split`)];
   }
@@ -147,10 +143,20 @@ function summary({ holder, results, waits_for: waitsFor }) {
   if (holder !== "") {
     return ["held by ", shown(holder)];
   }
-  return waitsFor.length > 0 ? ["after ", shown(waitsFor.join(", "))] : [];
+  if (stage === "blocked") {
+    return ["after ", shown(waitsFor.join(", "))];
+  }
+  if (last === undefined) {
+    return [];
+  }
+  const event = last.event === "claimed" ? "abandoned" : EVENTS[last.event].toLowerCase();
+  return [`${event} by `, shown(last.by), ...(last.text === "" ? [] : [": ", shown(last.text, TITLE_LETTERS)])];
 }
 
-function details({ title, by, results }) {
-  const block = (heading, text) => [el("p", { class: "quiet small" }, heading), el("div", { class: "whole" }, text.split(/\r?\n/).map(visible).join("\n"))];
-  return [...block(`Added by ${visible(by)}`, title), ...results.flatMap((result) => block(`Result of ${visible(result.by)}; ${counted(result.agreed, "member")} agreed`, result.text))];
+function details({ title, by, after, history, results }) {
+  return [
+    ...textBlock(`Added by ${by}${after.length > 0 ? `, after ${after.join(", ")}` : ""}`, title),
+    ...history.flatMap((step) => textBlock(`${EVENTS[step.event]} by ${step.by}${step.worktree && ` in ${step.worktree}`}`, step.text)),
+    ...results.flatMap((result) => textBlock(`Result of ${result.by}; ${counted(result.agreed, "member")} agreed`, result.text)),
+  ];
 }
