@@ -408,7 +408,8 @@ class DashboardTest {
         steerTheBoard(second);
         browser.accessible("tasks").fits().picture("dashboard-tasks");
         browser.dark(true).size(360, 740).accessible("tasks, on a phone, dark").fits();
-        browser.picture("dashboard-tasks-phone-dark").dark(false);
+        browser.picture("dashboard-tasks-phone-dark").run("scrollTo(0, document.body.scrollHeight)");
+        browser.picture("dashboard-tasks-notes-phone-dark").dark(false);
     }
 
     private void steerTheBoard(String held) throws IOException, InterruptedException {

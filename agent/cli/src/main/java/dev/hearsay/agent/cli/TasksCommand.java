@@ -164,8 +164,9 @@ final class TasksCommand extends ProjectCommand {
         String imported = verb == TaskVerb.IMPORT ? read(word(1)) : "";
         try (ProjectMember member =
                 ProjectMember.start(dataDir(), project, Project.label(System.getProperty("user.name")), flags())) {
-            warn(member);
             Board board = member.board();
+            board.claimsArrived().join();
+            warn(member);
             switch (verb) {
                 case SHOW -> printer.detail(board.detail(word(1)).join());
                 case SEARCH -> printer.found(board.overview().join().search(String.join(" ", arguments())));

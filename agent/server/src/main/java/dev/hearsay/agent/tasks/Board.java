@@ -383,6 +383,11 @@ public final class Board implements AutoCloseable {
         return read(() -> globs.expand(paths).stream().filter(globs::isMissing).toList());
     }
 
+    /** Completes when the others' claims have arrived, which after a join may be later than their state. */
+    public CompletableFuture<Void> claimsArrived() {
+        return run(peers::claimsArrived);
+    }
+
     /** Completes with the claims that overlap these files or folders. */
     public CompletableFuture<List<HeldPath>> holders(List<String> paths) {
         Globs globs = work.paths.globs;

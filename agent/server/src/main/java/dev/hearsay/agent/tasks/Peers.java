@@ -79,6 +79,14 @@ final class Peers {
         });
     }
 
+    /** Completes when this member knows the claims of all live members. Each sends its own before it first votes. */
+    CompletableFuture<Void> claimsArrived() {
+        boolean alone = cluster.members().stream().filter(Peers::isPresent).count() <= 1;
+        return alone
+                ? completedFuture(null)
+                : exclusively("member/" + cluster.self().name(), () -> completedFuture(null));
+    }
+
     /** Asks all at once. Never fails. */
     CompletableFuture<List<Answer>> askAll(RequestType<String, String> type, String question) {
         String self = cluster.self().name();
