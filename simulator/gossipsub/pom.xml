@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.gossipsub.sim</internal.packages>
+    <internal.packages>dev.hearsay.gossipsub.sim,dev.hearsay.gossipsub.trial</internal.packages>
   </properties>
 
   <dependencies>

@@ -46,6 +46,17 @@ const commands = {
   mesh: (node, { topic }) => node.services.pubsub.getMeshPeers(topic),
   subscribers: (node, { topic }) => node.services.pubsub.getSubscribers(topic).map(String),
 
+  score: (node, { peer }) => node.services.pubsub.getScore(peer),
+  async endStream(node, { reset }) {
+    const [{ streams }] = node.getConnections();
+    const stream = streams.find(({ direction, protocol }) => direction === 'inbound' && protocol.includes('meshsub'));
+    if (reset) {
+      stream.abort(new Error('reset'));
+    } else {
+      await stream.close();
+      await stream.closeRead();
+    }
+  },
   serveReversed: (node, { protocol }) =>
     node.handle(protocol, async (stream) => {
       stream.send((await readAll(stream)).reverse());

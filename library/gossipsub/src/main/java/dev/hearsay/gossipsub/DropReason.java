@@ -51,9 +51,9 @@ public enum DropReason {
     BAD_RECORD,
     /** A neighbor subscribed to more than 1,000 topics, or to one whose name exceeds 256 characters. */
     TOPIC_LIMIT,
-    /** An IHAVE or IWANT came from a neighbor whose score is below the gossip threshold. */
+    /** An IHAVE, an IWANT or a question for addresses came from a neighbor whose score is too low. */
     LOW_SCORE,
-    /** A neighbor sent more than 10 IHAVE packets or 5,000 new ids within one heartbeat. */
+    /** A neighbor sent more than 10 IHAVE packets or more than 5,000 or 120 KiB of new ids within one heartbeat. */
     IHAVE_LIMIT,
     /** A neighbor asked for a message more than three times, or for more than 5,000 at once. */
     IWANT_LIMIT,
@@ -61,7 +61,7 @@ public enum DropReason {
     IDONTWANT_LIMIT,
     /** Addresses came from a neighbor that is neither a seed nor well scored. */
     UNTRUSTED_EXCHANGE,
-    /** A neighbor offered more than 16 peers at once, or was due more than four offers within one heartbeat. */
+    /** Peer exchange exceeded a limit: 16 peers at once, four offers or answers a second, or a seed's directory. */
     EXCHANGE_LIMIT,
     /** The id of a message was forgotten early. If that message arrives again, it is delivered again. */
     SEEN_FULL,
@@ -70,5 +70,9 @@ public enum DropReason {
     /** A request for a message was not tracked, so several neighbors may be asked for it at once. */
     REQUESTS_FULL,
     /** The score of a disconnected peer was forgotten early. */
-    RETAINED_FULL
+    RETAINED_FULL,
+    /** A banned peer has connected. */
+    BANNED,
+    /** A DNS name that a peer announces does not resolve, or too many names were being looked up. */
+    NAME_NOT_RESOLVED
 }

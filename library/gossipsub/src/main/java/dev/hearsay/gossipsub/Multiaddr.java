@@ -114,6 +114,9 @@ public final class Multiaddr {
                 return kind;
             }
         }
+        if (text.equalsIgnoreCase("dnsaddr")) {
+            throw new IllegalArgumentException("a /dnsaddr stands for several peers, so it can only be a seed");
+        }
         throw new IllegalArgumentException("it must begin with /ip4, /ip6, /dns, /dns4 or /dns6, not /" + text);
     }
 

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,37 @@ public interface Peer extends AutoCloseable {
      * peer does not redial it: see {@link Builder#seed} and {@link Builder#direct} for that.
      */
     CompletableFuture<PeerId> connect(Multiaddr address);
+
+    /**
+     * Tells a listener of each connected neighbor, and from then on of each that connects or disconnects, until the
+     * subscription or the peer is closed. It is called off the event loop, in order, one event at a time.
+     *
+     * @throws IllegalStateException if the peer is closed
+     */
+    default PeerTopic.Subscription watchNeighbors(Consumer<NeighborEvent> listener) {
+        throw new UnsupportedOperationException("watchNeighbors");
+    }
+
+    /** Ends the connection to a neighbor in the background, if there is one. Either side may dial again. */
+    default void disconnect(PeerId neighbor) {
+        throw new UnsupportedOperationException("disconnect");
+    }
+
+    /**
+     * Disconnects a peer and keeps it out for this long, even a seed or a direct peer. Its messages still arrive if
+     * others forward them. The ban replaces an earlier one, and is not saved.
+     *
+     * @throws IllegalArgumentException unless the time is positive
+     * @throws IllegalStateException if 100,000 peers are banned
+     */
+    default void ban(PeerId peer, Duration time) {
+        throw new UnsupportedOperationException("ban");
+    }
+
+    /** Ends a peer's ban, if it has one. */
+    default void unban(PeerId peer) {
+        throw new UnsupportedOperationException("unban");
+    }
 
     /** Measures the round trip to a connected neighbor. */
     CompletableFuture<Duration> ping(PeerId neighbor);
@@ -120,9 +152,10 @@ public interface Peer extends AutoCloseable {
         Builder announce(String address);
 
         /**
-         * Dials this peer at the start, and again whenever neighbors are scarce, and takes addresses from it. Unless
+         * Dials this peer at the start, and again whenever it is lost, and takes addresses from it. Unless
          * {@link #allow} says otherwise, a seed allows learned addresses of its own kind to be dialed: loopback, private
          * or public. Append {@code /p2p/ID} to the address so that nobody else can pose as the seed.
+         * {@code /dnsaddr/example.org} stands for the seeds in that domain's TXT records.
          */
         Builder seed(String address);
 
@@ -134,8 +167,8 @@ public interface Peer extends AutoCloseable {
 
         /**
          * Dials learned addresses only in these networks, such as {@code 10.0.0.0/8}. Without arguments, it dials none.
-         * A public peer is never believed about a private address, nor a remote one about loopback, and learned DNS names
-         * and link-local addresses are never dialed.
+         * A public peer is never believed about a private address, nor a remote one about loopback. Link-local addresses
+         * are never dialed. A learned DNS name and a {@code /dnsaddr} seed count as the addresses that they resolve to.
          */
         Builder allow(String... networks);
 
@@ -159,6 +192,32 @@ public interface Peer extends AutoCloseable {
 
         /** Sets the most connections, of which a fifth is kept for dialing: at least 10, and 200 by default. */
         Builder maxConnections(int connections);
+
+        /**
+         * Sets the most inbound connections from one IPv4 address or IPv6 /64 that is not {@linkplain #exempt exempt}:
+         * at least 1. The default is 16, or {@link Scoring#peersPerAddress()} if that is more.
+         */
+        default Builder maxConnectionsPerAddress(int connections) {
+            throw new UnsupportedOperationException("maxConnectionsPerAddress");
+        }
+
+        /**
+         * Lets any number of peers share an address in these networks, such as {@code 192.0.2.7/32}, without a limit
+         * or a penalty. They replace the default, which is the private networks. Loopback is always exempt.
+         */
+        default Builder exempt(String... networks) {
+            throw new UnsupportedOperationException("exempt");
+        }
+
+        /** Sets how often meshes are repaired and messages announced: 10 ms to 5 s, and 1 s by default. */
+        default Builder heartbeat(Duration interval) {
+            throw new UnsupportedOperationException("heartbeat");
+        }
+
+        /** Sets how long a repeated message counts as a duplicate: from the default of 2 minutes to an hour. */
+        default Builder rememberIds(Duration time) {
+            throw new UnsupportedOperationException("rememberIds");
+        }
 
         /** Also speaks mplex, which has no flow control, for peers that lack yamux. */
         Builder mplex();

@@ -64,7 +64,10 @@ public interface PeerTopic extends AutoCloseable {
          */
         Builder unsigned(MessageIds ids);
 
-        /** Sets the ids of messages. The default is the author's id followed by the sequence number. */
+        /**
+         * Sets the ids of messages. The default is the author's id followed by the sequence number, and works with the
+         * defaults of Go, JavaScript and Rust.
+         */
         Builder ids(MessageIds ids);
 
         /**
@@ -87,7 +90,8 @@ public interface PeerTopic extends AutoCloseable {
         Builder validateAsync(Function<PeerMessage, ? extends CompletionStage<Verdict>> validator);
 
         /**
-         * Sets how long a verdict may take, time in the queue included. The default is 5 seconds.
+         * Sets how long a verdict may take. The default is 5 seconds. Time behind earlier messages does not count
+         * while those get their verdicts, up to a minute in all.
          *
          * @throws IllegalArgumentException unless it is positive and at most a minute
          */
@@ -95,6 +99,7 @@ public interface PeerTopic extends AutoCloseable {
 
         /**
          * Sets how long an accepted message of this peer waits for a neighbor to take it. The default is 10 seconds.
+         * Time behind earlier messages does not count while those are being taken.
          *
          * @throws IllegalArgumentException unless it is positive and at most a day
          */
@@ -103,7 +108,8 @@ public interface PeerTopic extends AutoCloseable {
         /**
          * Joins the topic. Others learn of that with the first publish or subscription, so a listener misses nothing.
          *
-         * @throws IllegalStateException if the peer has joined this topic already, or is closed
+         * @throws IllegalStateException if the peer has joined this topic already, has 1,000 topics or is closed, or
+         *     if the topic is unsigned and its ids need an author
          */
         PeerTopic join();
     }

@@ -11,7 +11,8 @@ package dev.hearsay.gossipsub;
  * <tr><td>P3, silence in the mesh</td><td>down to -40 a topic, and only on topics with an expected rate</td></tr>
  * <tr><td>P4, invalid messages</td><td>-30 times the square of their number</td></tr>
  * <tr><td>P5, reports by the application</td><td>-160 each</td></tr>
- * <tr><td>P6, peers at one IP address</td><td>-10 times the square of their number above 10</td></tr>
+ * <tr><td>P6, peers at one IP address</td><td>-10 times the square of their number above 10, down to -60,
+ *     for all but the first 10; not in {@linkplain Peer.Builder#exempt exempt networks}</td></tr>
  * <tr><td>P7, broken rules of the protocol</td><td>-10 times the square of their number above 6</td></tr>
  * </table>
  *

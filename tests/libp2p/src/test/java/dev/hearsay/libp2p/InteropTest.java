@@ -134,6 +134,20 @@ class InteropTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void streamThatJsLibp2pEndsIsReopened(boolean reset) throws Exception {
+        try (Ours ours = new Ours(Peer.builder());
+                JsLibp2p.Node node = js.start(Map.of())) {
+            node.subscribe(TOPIC);
+            connect(ours, node, true);
+            node.call("endStream", Map.of("reset", reset));
+            ours.peer.ping(node.id()).get();
+
+            exchange(ours, List.of(node), 256, 256);
+        }
+    }
+
     @Test
     void requestsPassBothWays() throws Exception {
         try (Ours ours = new Ours(Peer.builder());

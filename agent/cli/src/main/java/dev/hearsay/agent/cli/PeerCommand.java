@@ -9,6 +9,7 @@ import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerException;
 import dev.hearsay.gossipsub.PeerTopic;
+import dev.hearsay.gossipsub.Scoring;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -61,12 +62,13 @@ final class PeerCommand extends CliCommand {
     private static final String NONE = "none";
     private static final String OWN_LINE = "] hearsay: ";
     private static final int SEED_CONNECTIONS = 1000;
+    private static final int MAX_LIMIT = 1_000_000;
     private static final int MAX_FILE_BYTES = 1 << 20;
 
     @Option(
             names = "-seed",
             paramLabel = "ADDRESS",
-            description = "A peer to dial, and to take other peers' addresses from. Repeatable.")
+            description = "A peer to dial, and to take other peers' addresses from, or /dnsaddr/DOMAIN. Repeatable.")
     private final List<String> seeds = new ArrayList<>();
 
     @Option(
@@ -88,6 +90,32 @@ final class PeerCommand extends CliCommand {
             description = "A network in which learned addresses are dialed, or none. Repeatable. Default: addresses of "
                     + "the seeds' own kind: loopback, private or public.")
     private final List<String> allow = new ArrayList<>();
+
+    @Option(
+            names = "-exempt",
+            paramLabel = "CIDR",
+            description = "A network in which any number of peers may share an IP address, or none. Repeatable. "
+                    + "Default: the private networks. Loopback is always exempt.")
+    private final List<String> exempt = new ArrayList<>();
+
+    @Option(
+            names = "-peers-per-address",
+            paramLabel = "N",
+            description = "How many neighbors at one IP address may enter a mesh, unless it is exempt. Default: 10.")
+    private String peersPerAddress = "";
+
+    @Option(
+            names = "-max-connections-per-address",
+            paramLabel = "N",
+            description = "The most connections from one IP address, unless it is exempt. Default: 16, or "
+                    + "-peers-per-address if that is more.")
+    private String connectionsPerAddress = "";
+
+    @Option(
+            names = "-max-connections",
+            paramLabel = "N",
+            description = "The most connections, at least 10. Default: for seed, 1000; otherwise 200.")
+    private String connections = "";
 
     @Option(
             names = "-key",
@@ -183,6 +211,10 @@ final class PeerCommand extends CliCommand {
         only("-listen", !listen.isEmpty(), "sub", "pub", "seed");
         only("-announce", !announce.isEmpty(), "sub", "pub", "seed");
         only("-allow", !allow.isEmpty(), "sub", "pub");
+        only("-exempt", !exempt.isEmpty(), "sub", "pub", "seed");
+        only("-peers-per-address", !peersPerAddress.isEmpty(), "sub", "pub", "seed");
+        only("-max-connections-per-address", !connectionsPerAddress.isEmpty(), "sub", "pub", "seed");
+        only("-max-connections", !connections.isEmpty(), "sub", "pub", "seed");
         only("-address-book", !addressBook.isEmpty(), "sub", "pub");
         only("-unsigned", unsigned, "sub", "pub");
         only("-mplex", mplex, "sub", "pub", "seed", "inspect");
@@ -237,7 +269,30 @@ final class PeerCommand extends CliCommand {
         if (mplex) {
             builder.mplex();
         }
-        return verb.name().equals("seed") ? builder.actAsSeed().maxConnections(SEED_CONNECTIONS) : builder;
+        if (verb.name().equals("seed")) {
+            builder.actAsSeed().maxConnections(SEED_CONNECTIONS);
+        }
+        setLimits(builder);
+        return builder;
+    }
+
+    private void setLimits(Peer.Builder builder) throws UsageException {
+        if (isNone("-exempt", exempt)) {
+            builder.exempt();
+        } else {
+            each("-exempt", exempt, networks -> builder.exempt(networks.split(",", -1)));
+        }
+        if (!peersPerAddress.isEmpty()) {
+            builder.scoring(Scoring.defaults()
+                    .withPeersPerAddress(FlagValues.number("-peers-per-address", peersPerAddress, 1, MAX_LIMIT)));
+        }
+        if (!connectionsPerAddress.isEmpty()) {
+            builder.maxConnectionsPerAddress(
+                    FlagValues.number("-max-connections-per-address", connectionsPerAddress, 1, MAX_LIMIT));
+        }
+        if (!connections.isEmpty()) {
+            builder.maxConnections(FlagValues.number("-max-connections", connections, 10, MAX_LIMIT));
+        }
     }
 
     private static void each(String flag, List<String> values, Function<String, Peer.Builder> setter)
@@ -256,6 +311,8 @@ final class PeerCommand extends CliCommand {
             return List.of("/ip4/0.0.0.0/tcp/4001");
         }
         boolean local = !seeds.isEmpty()
+                && seeds.stream()
+                        .noneMatch(seed -> seed.toLowerCase(Locale.ROOT).contains("/dnsaddr/"))
                 && seeds.stream()
                         .map(Multiaddr::parse)
                         .allMatch(seed -> seed.isLoopback() || seed.host().equalsIgnoreCase("localhost"));

@@ -130,6 +130,9 @@ final class PeerSession {
                 case "dropped_oversized" -> "dropped a message of more than 1 MiB";
                 case "dropped_address_not_allowed" ->
                     "learned of a peer outside the allowed networks, and did not dial it; see -allow";
+                case "dropped_name_not_resolved" -> "learned of a peer whose DNS name does not resolve";
+                case "dropped_connection_limit" ->
+                    "refused a connection; see -max-connections, -max-connections-per-address and -exempt";
                 default -> "";
             };
             if (count > 0 && !advice.isEmpty() && warned.add(advice)) {

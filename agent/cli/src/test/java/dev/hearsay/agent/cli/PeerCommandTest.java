@@ -139,6 +139,11 @@ class PeerCommandTest {
                 "sub news -seed=/ip4/0.0.0.0/tcp/1|cannot be dialed",
                 "sub news -listen=/ip4/127.0.0.1/tcp/0 -allow=10.0.0.1|for -allow",
                 "sub news -listen=/ip4/127.0.0.1/tcp/0 -count=0|for -count",
+                "seed -exempt=10.0.0.1|for -exempt",
+                "seed -peers-per-address=0|for -peers-per-address",
+                "seed -max-connections-per-address=x|for -max-connections-per-address",
+                "seed -max-connections=9|for -max-connections",
+                "sub news -seed=/dnsaddr/example.org/tcp/1|without a port",
                 "seed -count=1|-count belongs to 'peer sub'",
                 "seed -listen=none|a seed must listen",
                 "inspect nonsense|nonsense"

@@ -27,9 +27,6 @@ final class Channels {
     /** Inbound connections before their handshake has ended. A further one ends the oldest. */
     static final int MAX_HANDSHAKES = 64;
 
-    /** Inbound connections from one IPv4 address or IPv6 /64, loopback excepted. Further ones are closed. */
-    static final int MAX_PER_NETWORK = 16;
-
     /** For connecting and the handshake together. */
     static final int HANDSHAKE_SECONDS = 15;
 
@@ -38,7 +35,7 @@ final class Channels {
 
     private final EventLoop loop;
     private final PeerId self;
-    private final int maxConnections;
+    private final HostSettings settings;
     private final long maxHeldBytes;
     /** Every open socket, oldest first. */
     private final Set<PeerChannel> all = new LinkedHashSet<>();
@@ -52,7 +49,7 @@ final class Channels {
         this.local = local;
         this.events = events;
         self = settings.identity().peerId();
-        maxConnections = settings.maxConnections();
+        this.settings = settings;
         this.maxHeldBytes = maxHeldBytes;
     }
 
@@ -70,9 +67,9 @@ final class Channels {
             reply.done(expected);
         } else if (closing != null) {
             reply.failed("this peer is closing");
-        } else if (all.stream().filter(PeerChannel::isDialling).count() + peers.size() >= maxConnections) {
+        } else if (all.stream().filter(PeerChannel::isDialling).count() + peers.size() >= settings.maxConnections()) {
             events.dropped(expected, DropReason.CONNECTION_LIMIT);
-            reply.failed("this peer has reached maxConnections, " + maxConnections);
+            reply.failed("this peer has reached maxConnections, " + settings.maxConnections());
         } else {
             open(target, expected, reply);
         }
@@ -107,19 +104,14 @@ final class Channels {
         add(socket, remote, false).register(loop);
     }
 
-    /** A fifth of the connections is kept for those that we dial, so that strangers cannot surround us. */
     private boolean hasInboundRoom() {
         long inbound = peers.values().stream().filter(c -> !c.dialled).count();
-        return peers.size() < maxConnections && inbound < maxConnections - maxConnections / 5;
+        return settings.hasInboundRoom(peers.size(), inbound);
     }
 
     private boolean isCrowded(Multiaddr remote) {
-        String network = remote.network();
-        return !remote.isLoopback()
-                && all.stream()
-                                .filter(c -> !c.dialled && c.network.equals(network))
-                                .count()
-                        >= MAX_PER_NETWORK;
+        return settings.perAddress()
+                .isCrowded(remote, all.stream().filter(c -> !c.dialled).map(c -> c.network));
     }
 
     private PeerChannel add(Channel socket, Multiaddr remote, boolean dialled) {

@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -41,6 +42,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import javax.naming.NamingException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +79,7 @@ public final class NettyHost implements Host {
         this.sockets = sockets;
         addresses = (settings.announce().isEmpty() ? sockets.addresses() : settings.announce())
                 .stream().map(Multiaddr::withoutPeerId).toList();
-        local = new LocalPeer(settings, addresses, epochNanos(), random);
+        local = new LocalPeer(settings, addresses, epochNanos(), random::nextLong);
         loop = new NioEventLoopGroup(1, new DefaultThreadFactory("hearsay-peer", true)).next();
     }
 
@@ -168,6 +170,32 @@ public final class NettyHost implements Host {
     }
 
     @Override
+    public void resolve(Multiaddr name, Reply<List<Multiaddr>> reply) {
+        lookUp(
+                () -> Sockets.resolve(name).stream()
+                        .map(ip -> Multiaddr.of(new InetSocketAddress(ip, name.port())))
+                        .toList(),
+                reply);
+    }
+
+    @Override
+    public void lookUpText(String name, Reply<List<String>> reply) {
+        lookUp(() -> TextRecords.lookUp(TextRecords.SYSTEM_SERVERS, name), reply);
+    }
+
+    private <T> void lookUp(Callable<T> blocking, Reply<T> reply) {
+        workers.execute(() -> {
+            try {
+                T found = blocking.call();
+                execute(() -> reply.done(found));
+            } catch (Exception e) {
+                execute(() -> reply.failed(
+                        e instanceof NamingException ? String.valueOf(e.getMessage()) : Sockets.describe(e)));
+            }
+        });
+    }
+
+    @Override
     public void disconnect(PeerId peer, String reason) {
         PeerChannel channel = channels().get(peer);
         if (channel != null) {
@@ -188,10 +216,10 @@ public final class NettyHost implements Host {
     }
 
     @Override
-    public void cancel(PeerId peer, MessageId id) {
+    public void cancel(PeerId peer, String topic, MessageId id) {
         Session session = session(peer);
         if (session != null) {
-            session.cancel(id);
+            session.cancel(topic, id);
         }
     }
 

@@ -19,7 +19,7 @@ final class AddressBook {
     static final int MAX_ADDRESSES = 4;
 
     /** A peer that has never answered is forgotten after this many rounds of its addresses. */
-    private static final int MAX_FAILURES = 4;
+    static final int MAX_FAILURES = 4;
 
     private final Map<PeerId, Target> entries = new LinkedHashMap<>();
 
@@ -47,16 +47,16 @@ final class AddressBook {
 
     /** Notes a peer's addresses, unless newer ones are known. Returns null if there is no room. */
     @Nullable Target put(PeerId id, long sequence, List<Multiaddr> addresses, long now) {
-        List<Multiaddr> kept = addresses.stream()
-                .map(address -> address.withPeerId(id))
-                .distinct()
-                .limit(MAX_ADDRESSES)
-                .toList();
+        List<Multiaddr> kept = toDial(id, addresses);
         Target known = entries.get(id);
         if (known != null && Long.compareUnsigned(sequence, known.sequence) < 0) {
             return known;
         }
         if (known != null && known.addresses.equals(kept)) {
+            if (sequence != known.sequence) {
+                // The peer has restarted.
+                known.reset(now);
+            }
             known.sequence = sequence;
             return known;
         }
@@ -67,6 +67,15 @@ final class AddressBook {
         entry.sequence = sequence;
         entries.put(id, entry);
         return entry;
+    }
+
+    /** Returns the addresses of a peer that are tried. */
+    static List<Multiaddr> toDial(PeerId id, List<Multiaddr> addresses) {
+        return addresses.stream()
+                .map(address -> address.withPeerId(id))
+                .distinct()
+                .limit(MAX_ADDRESSES)
+                .toList();
     }
 
     @Nullable Target get(PeerId id) {

@@ -1,7 +1,13 @@
 package dev.hearsay.gossipsub.node;
 
+import dev.hearsay.core.Prng;
 import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Router;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,6 +21,12 @@ final class Context {
     final Executor workers;
     final Futures futures;
     final Backpressure backpressure;
+    final Backlog backlog;
+    final Bans bans;
+    final Prng random;
+
+    /** The connected peers, oldest first. Only {@link Neighbors} adds and removes them. */
+    final Map<PeerId, Neighbor> neighbors = new LinkedHashMap<>();
 
     /** Set once, by whoever closes the peer. */
     final AtomicBoolean closed = new AtomicBoolean();
@@ -37,6 +49,27 @@ final class Context {
         };
         futures = new Futures(host, workers);
         backpressure = new Backpressure(host);
+        backlog = new Backlog(host, router);
+        bans = new Bans(host);
+        random = new Prng(host.randomSeed());
+    }
+
+    /** Hangs up on a neighbor. */
+    void dismiss(Neighbor neighbor, String reason) {
+        if (!neighbor.dismissed) {
+            neighbor.dismissed = true;
+            host.disconnect(neighbor.id, reason);
+        }
+    }
+
+    /** Returns up to {@code count} of the items, in random order, as a new list. */
+    <T> List<T> choose(Collection<T> items, int count) {
+        List<T> rest = new ArrayList<>(items);
+        List<T> chosen = new ArrayList<>();
+        while (chosen.size() < count && !rest.isEmpty()) {
+            chosen.add(rest.remove(random.below(rest.size())));
+        }
+        return chosen;
     }
 
     /** Throws if the application's bytes exceed the limit. */

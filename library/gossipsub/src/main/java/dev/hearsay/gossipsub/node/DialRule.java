@@ -1,10 +1,11 @@
 package dev.hearsay.gossipsub.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.AllowList;
+import dev.hearsay.core.membership.IpText;
 import dev.hearsay.gossipsub.Multiaddr;
-import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -44,19 +45,23 @@ final class DialRule {
                 && (allowed != null || seedScopes.contains(scope(address)));
     }
 
-    /** Returns whether an address of the user's address book may be dialed. */
+    /** Returns whether an address of the user's address book or {@code /dnsaddr} seed may be dialed. */
     boolean allowsSaved(Multiaddr address) {
-        // A name can resolve to anything.
+        // A name can resolve to anything, so it is looked up first.
         if (none || address.isName() || !address.isDialable()) {
             return false;
         }
-        try {
-            return allowed == null
-                    || allowed.contains(
-                            Address.of(InetAddress.getByName(address.host()).getAddress(), address.port()));
-        } catch (UnknownHostException e) {
-            return false;
-        }
+        return allowed == null || allowed.contains(ip(address));
+    }
+
+    /** Returns whether the user has ruled out all learned addresses. */
+    boolean allowsNone() {
+        return none;
+    }
+
+    /** Converts an address that has no name. */
+    static Address ip(Multiaddr address) {
+        return Address.of(requireNonNull(IpText.parse(address.host())), address.port());
     }
 
     private static Scope scope(Multiaddr address) {

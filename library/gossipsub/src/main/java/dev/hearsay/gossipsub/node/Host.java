@@ -54,6 +54,12 @@ public interface Host {
      */
     void dial(Multiaddr address, Reply<PeerId> reply);
 
+    /** Looks up the IP addresses of an address with a name. They have its port and no peer id. */
+    void resolve(Multiaddr name, Reply<List<Multiaddr>> reply);
+
+    /** Looks up the TXT records of a DNS name. */
+    void lookUpText(String name, Reply<List<String>> reply);
+
     /** Closes the connection, if there is one. {@link Events#disconnected} follows with this reason. */
     void disconnect(PeerId peer, String reason);
 
@@ -69,7 +75,7 @@ public interface Host {
     boolean send(PeerId peer, MessageId id, Rpc.Message message, @Nullable Reply<Void> written);
 
     /** Takes a message off the peer's queue, unless its first byte has been sent. */
-    void cancel(PeerId peer, MessageId id);
+    void cancel(PeerId peer, String topic, MessageId id);
 
     /** Accepts requests for this protocol from here on, and lists it in identify. */
     void serve(String protocol);
@@ -100,6 +106,9 @@ public interface Host {
 
         /** RPCs can be sent to the peer, which speaks this version. Once for each connection. */
         void gossips(PeerId peer, Version version);
+
+        /** The peer ended our GossipSub stream, and has accepted a new one. RPCs that were on their way are lost. */
+        default void reopened(PeerId peer) {}
 
         /** An RPC has arrived. This never comes before {@link #gossips}. */
         void received(PeerId peer, Rpc rpc);

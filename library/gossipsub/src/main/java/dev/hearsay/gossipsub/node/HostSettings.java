@@ -13,6 +13,7 @@ import java.util.List;
  * @param mplex whether to offer and accept mplex after yamux
  * @param maxMessageBytes the most bytes in an encoded message, a request or a response
  * @param maxConnections the most connections, both directions together
+ * @param perAddress how many peers may share an address
  * @param agent the name of this software, for identify
  */
 public record HostSettings(
@@ -22,4 +23,11 @@ public record HostSettings(
         boolean mplex,
         int maxMessageBytes,
         int maxConnections,
-        String agent) {}
+        AddressLimits perAddress,
+        String agent) {
+
+    /** A fifth of the connections is kept for those that we dial, so that strangers cannot surround us. */
+    public boolean hasInboundRoom(int connections, long inbound) {
+        return connections < maxConnections && inbound < maxConnections - maxConnections / 5;
+    }
+}

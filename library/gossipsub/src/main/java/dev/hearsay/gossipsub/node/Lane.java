@@ -26,6 +26,7 @@ final class Lane {
     private final ArrayDeque<Task> queue = new ArrayDeque<>();
     private long bytes;
     private int running;
+    private long progress;
 
     /** Whether reading has waited for this lane in vain. Belongs to the loop. */
     boolean lagging;
@@ -70,6 +71,11 @@ final class Lane {
         return queue.size() < CROWDED_TASKS / 2 && bytes < CROWDED_BYTES / 2;
     }
 
+    /** Returns how much work has been begun so far, where a crowded lane holds at least 1. */
+    synchronized double progress() {
+        return (double) progress / CROWDED_BYTES;
+    }
+
     private void drain() {
         Task task = next();
         try {
@@ -91,6 +97,7 @@ final class Lane {
             running--;
         } else {
             bytes -= task.bytes();
+            progress += Math.max(task.bytes(), CROWDED_BYTES / CROWDED_TASKS);
         }
         return task;
     }

@@ -9,7 +9,7 @@ import dev.hearsay.gossipsub.router.Contact;
 import dev.hearsay.gossipsub.router.Router;
 import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.router.Version;
-import java.util.LinkedHashMap;
+import dev.hearsay.gossipsub.wire.PeerQuery;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,20 +19,25 @@ final class Neighbors implements Host.Events {
     final Discovery discovery;
     final Topics topics;
     final Requests requests;
+    final Directory directory;
+    final Watchers watchers;
 
     private final Context context;
     private final Router router;
     private final Signing signing;
     private final NodeSettings settings;
-    private final Map<PeerId, Neighbor> connected = new LinkedHashMap<>();
+    private final Map<PeerId, Neighbor> connected;
 
     Neighbors(Context context, NodeSettings settings) {
         this.context = context;
         this.settings = settings;
         router = context.router;
         signing = new Signing(context);
-        discovery = new Discovery(context, signing, settings, connected, this::lacksSubscribers);
-        topics = new Topics(context, signing, discovery::diagnosis);
+        connected = context.neighbors;
+        discovery = new Discovery(context, signing, settings);
+        directory = new Directory(context, discovery);
+        watchers = new Watchers(context);
+        topics = new Topics(context, signing, discovery);
         requests = new Requests(context);
     }
 
@@ -55,9 +60,23 @@ final class Neighbors implements Host.Events {
 
     /** Hangs up on a peer that has been graylisted, unless the user trusts it. */
     void graylisted(PeerId peer) {
+        if (discovery.role(peer) != Contact.Role.DIRECT) {
+            disconnect(peer, "it is graylisted");
+        }
+    }
+
+    void disconnect(PeerId peer, String reason) {
         Neighbor neighbor = connected.get(peer);
-        if (neighbor != null && discovery.role(peer) != Contact.Role.DIRECT) {
-            dismiss(neighbor, "it is graylisted");
+        if (neighbor != null) {
+            context.dismiss(neighbor, reason);
+        }
+    }
+
+    /** Keeps discovery from dropping a neighbor that the application has asked for. */
+    void keep(PeerId peer) {
+        Neighbor neighbor = connected.get(peer);
+        if (neighbor != null) {
+            neighbor.learned = null;
         }
     }
 
@@ -65,11 +84,17 @@ final class Neighbors implements Host.Events {
     public void connected(PeerId peer, Multiaddr remote, boolean outbound) {
         Neighbor neighbor = new Neighbor(peer, remote, outbound, context.host.now());
         connected.put(peer, neighbor);
-        if (router.isGraylisted(peer)) {
+        if (context.bans.contains(peer)) {
+            router.count(DropReason.BANNED);
+            context.dismiss(neighbor, "it is banned");
+        } else if (router.isGraylisted(peer)) {
             graylisted(peer);
         }
+        neighbor.admitted = !neighbor.dismissed;
+        watchers.tell(neighbor, true, "");
+        discovery.connected(neighbor);
         if (settings.actsAsSeed()) {
-            makeRoom();
+            makeRoom(remote);
         }
     }
 
@@ -83,6 +108,11 @@ final class Neighbors implements Host.Events {
         neighbor.agent = agent;
         neighbor.protocols = List.copyOf(protocols);
         neighbor.listenAddresses = List.copyOf(listen);
+        router.onIdentified(peer, neighbor.likelyFormat());
+        if (!neighbor.identified) {
+            neighbor.identified = true;
+            discovery.identified(neighbor);
+        }
         if (record != null) {
             signing.open(peer, record, opened -> {
                 if (!opened.addresses().isEmpty()) {
@@ -98,12 +128,20 @@ final class Neighbors implements Host.Events {
         Neighbor neighbor = connected.get(peer);
         if (neighbor != null && !neighbor.dismissed) {
             neighbor.gossips = true;
-            // All peers of one machine share the loopback address, and are no crowd of Sybils for that.
-            String network = neighbor.address.isLoopback() ? null : neighbor.address.network();
+            String network =
+                    settings.host().perAddress().isExempt(neighbor.address) ? null : neighbor.address.network();
             router.onConnected(
                     context.host.now(), new Contact(peer, version, neighbor.outbound, network, discovery.role(peer)));
+            if (neighbor.identified) {
+                router.onIdentified(peer, neighbor.likelyFormat());
+            }
             passRecord(neighbor);
         }
+    }
+
+    @Override
+    public void reopened(PeerId peer) {
+        router.onStreamReopened(context.host.now(), peer);
     }
 
     @Override
@@ -119,6 +157,8 @@ final class Neighbors implements Host.Events {
         Neighbor neighbor = connected.get(peer);
         if (neighbor == null || neighbor.dismissed) {
             answer.failed("the connection is closing");
+        } else if (protocol.equals(PeerQuery.PROTOCOL)) {
+            directory.answer(peer, body, answer);
         } else {
             requests.requested(peer, protocol, body, answer);
         }
@@ -136,7 +176,9 @@ final class Neighbors implements Host.Events {
             if (gone.gossips) {
                 router.onDisconnected(context.host.now(), peer);
             }
+            context.backlog.disconnected(peer, cause);
             discovery.disconnected(gone, cause);
+            watchers.tell(gone, false, cause);
         }
     }
 
@@ -147,18 +189,24 @@ final class Neighbors implements Host.Events {
     }
 
     /** A seed exists for newcomers, so it drops its oldest guest before the host would refuse the next. */
-    private void makeRoom() {
+    private void makeRoom(Multiaddr newcomer) {
         List<Neighbor> guests = connected.values().stream()
                 .filter(each -> !each.outbound && !each.dismissed && discovery.role(each.id) == Contact.Role.ORDINARY)
                 .toList();
-        if (guests.size() > settings.host().maxConnections() * 3L / 4) {
-            dismiss(guests.get(0), "the seed makes room for a newcomer");
+        List<Neighbor> sharing = guests.stream()
+                .filter(each -> each.address.network().equals(newcomer.network()))
+                .toList();
+        AddressLimits limits = settings.host().perAddress();
+        if (!limits.isExempt(newcomer) && sharing.size() > Math.max(1, limits.maxConnections() * 3L / 4)) {
+            sendAway(sharing.get(0));
+        } else if (guests.size() > settings.host().maxConnections() * 3L / 4) {
+            sendAway(guests.get(0));
         }
     }
 
-    private void dismiss(Neighbor neighbor, String reason) {
-        neighbor.dismissed = true;
-        context.host.disconnect(neighbor.id, reason);
+    private void sendAway(Neighbor guest) {
+        directory.remember(guest);
+        context.dismiss(guest, "the seed makes room for a newcomer");
     }
 
     private List<String> meshes(PeerId peer) {
@@ -167,10 +215,5 @@ final class Neighbors implements Host.Events {
                 .filter(topic -> router.mesh(topic).contains(peer))
                 .sorted()
                 .toList();
-    }
-
-    private boolean lacksSubscribers() {
-        return topics.active().stream()
-                .anyMatch(topic -> router.subscribers(topic.name()).size() < settings.meshTarget());
     }
 }

@@ -11,8 +11,11 @@ import dev.hearsay.gossipsub.Scoring;
 import dev.hearsay.gossipsub.router.RouterConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +27,17 @@ public final class NodeBuilder implements Peer.Builder {
     private final List<Multiaddr> announce = new ArrayList<>();
     private final List<Multiaddr> seeds = new ArrayList<>();
     private final List<Multiaddr> direct = new ArrayList<>();
+    private final Set<DnsAddr> dnsSeeds = new LinkedHashSet<>();
+    private final RouterConfig.Builder routing = RouterConfig.builder();
     private Supplier<Identity> identity;
+    private @Nullable List<String> exempt;
+    private @Nullable Integer maxPerAddress;
     private @Nullable List<String> allowed;
     private @Nullable Path addressBook;
     private Scoring scoring = Scoring.defaults();
     private boolean actsAsSeed;
     private boolean mplex;
-    private int meshLow = 5;
     private int meshTarget = 6;
-    private int meshHigh = 12;
     private int maxMessageBytes = 1 << 20;
     private int maxConnections = 200;
 
@@ -79,7 +84,12 @@ public final class NodeBuilder implements Peer.Builder {
 
     @Override
     public Peer.Builder seed(String address) {
-        return add(seeds, dialable(address));
+        DnsAddr listing = DnsAddr.parse(requireNonNull(address, "address is null"));
+        if (listing == null) {
+            return add(seeds, dialable(address));
+        }
+        dnsSeeds.add(listing);
+        return this;
     }
 
     @Override
@@ -93,12 +103,34 @@ public final class NodeBuilder implements Peer.Builder {
 
     @Override
     public Peer.Builder allow(String... networks) {
-        List<String> all = new ArrayList<>(allowed == null ? List.of() : allowed);
-        all.addAll(List.of(networks));
-        if (!all.isEmpty()) {
-            var unused = AllowList.of(all);
+        allowed = extend(allowed, networks);
+        return this;
+    }
+
+    @Override
+    public Peer.Builder exempt(String... networks) {
+        exempt = extend(exempt, networks);
+        return this;
+    }
+
+    @Override
+    public Peer.Builder maxConnectionsPerAddress(int connections) {
+        if (connections < 1) {
+            throw new IllegalArgumentException("maxConnectionsPerAddress must be at least 1, not " + connections);
         }
-        allowed = List.copyOf(all);
+        maxPerAddress = connections;
+        return this;
+    }
+
+    @Override
+    public Peer.Builder heartbeat(Duration interval) {
+        routing.heartbeat(requireNonNull(interval, "interval is null"));
+        return this;
+    }
+
+    @Override
+    public Peer.Builder rememberIds(Duration time) {
+        routing.rememberIds(requireNonNull(time, "time is null"));
         return this;
     }
 
@@ -122,10 +154,8 @@ public final class NodeBuilder implements Peer.Builder {
 
     @Override
     public Peer.Builder mesh(int low, int target, int high) {
-        var unused = RouterConfig.builder().mesh(low, target, high).build();
-        meshLow = low;
+        routing.mesh(low, target, high);
         meshTarget = target;
-        meshHigh = high;
         return this;
     }
 
@@ -155,14 +185,13 @@ public final class NodeBuilder implements Peer.Builder {
 
     @Override
     public Peer start() {
-        RouterConfig router = RouterConfig.builder()
-                .mesh(meshLow, meshTarget, meshHigh)
-                .scoring(scoring)
-                .seed(actsAsSeed)
-                .build();
+        RouterConfig router = routing.scoring(scoring).seed(actsAsSeed).build();
         AddressFile file = addressBook == null ? null : new AddressFile(addressBook);
         List<Multiaddr> saved = file == null ? List.of() : file.load();
         String version = NodeBuilder.class.getPackage().getImplementationVersion();
+        int perAddress = maxPerAddress != null
+                ? maxPerAddress
+                : Math.max(AddressLimits.DEFAULTS.maxConnections(), scoring.peersPerAddress());
         HostSettings host = new HostSettings(
                 identity.get(),
                 List.copyOf(listen),
@@ -170,9 +199,19 @@ public final class NodeBuilder implements Peer.Builder {
                 mplex,
                 maxMessageBytes,
                 maxConnections,
+                new AddressLimits(perAddress, exempt == null ? null : AllowList.of(exempt)),
                 version == null ? "hearsay" : "hearsay/" + version);
         NodeSettings settings = new NodeSettings(
-                host, router, actsAsSeed, meshTarget, List.copyOf(seeds), List.copyOf(direct), allowed, file, saved);
+                host,
+                router,
+                actsAsSeed,
+                meshTarget,
+                List.copyOf(seeds),
+                List.copyOf(dnsSeeds),
+                List.copyOf(direct),
+                allowed,
+                file,
+                saved);
         PeerNode node = new PeerNode(driver.apply(host), settings);
         node.start();
         return node;
@@ -192,5 +231,12 @@ public final class NodeBuilder implements Peer.Builder {
                     parsed + " cannot be dialed: write the peer's own IP address or name, and its port");
         }
         return parsed;
+    }
+
+    private static List<String> extend(@Nullable List<String> earlier, String... networks) {
+        List<String> all = new ArrayList<>(earlier == null ? List.of() : earlier);
+        all.addAll(List.of(networks));
+        var unused = AllowList.of(all);
+        return List.copyOf(all);
     }
 }

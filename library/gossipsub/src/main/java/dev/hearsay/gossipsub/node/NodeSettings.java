@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param actsAsSeed whether it joins no topics
  * @param meshTarget how many subscribers it wants for each topic
  * @param seeds whom it asks for addresses
+ * @param dnsSeeds where it looks up further seeds
  * @param direct to whom it stays connected
  * @param allowed the networks in which it dials learned addresses; null if the seeds decide
  * @param file where it saves its address book
@@ -24,6 +25,7 @@ record NodeSettings(
         boolean actsAsSeed,
         int meshTarget,
         List<Multiaddr> seeds,
+        List<DnsAddr> dnsSeeds,
         List<Multiaddr> direct,
         @Nullable List<String> allowed,
         @Nullable AddressFile file,

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,14 +31,18 @@ final class NodeTopic implements PeerTopic {
     private static final Logger LOG = LoggerFactory.getLogger(NodeTopic.class);
 
     final boolean signed;
-    final double perSecond;
     final Validation validation;
     final Publisher publisher;
 
     private final Context context;
     private final Topics topics;
     private final String name;
+    private final double perSecond;
+
+    /** The application's own function, if it has one. */
     private final @Nullable MessageIds ids;
+
+    private final @Nullable AuthorIds preset;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final LogLimit troubles = new LogLimit();
     private volatile boolean closed;
@@ -51,10 +56,11 @@ final class NodeTopic implements PeerTopic {
         this.topics = topics;
         name = rules.name;
         signed = rules.signed;
-        ids = rules.ids;
+        preset = rules.ids instanceof AuthorIds chosen ? chosen : null;
+        ids = preset == null ? rules.ids : null;
         perSecond = rules.perSecond;
         validation = new Validation(context, rules);
-        publisher = new Publisher(context, rules.publishTimeout, this::deliver, topics.diagnosis);
+        publisher = new Publisher(context, rules.publishTimeout, this::deliver, topics.discovery::diagnosis);
     }
 
     @Override
@@ -105,7 +111,20 @@ final class NodeTopic implements PeerTopic {
         listeners.forEach(Listener::close);
     }
 
-    /** Returns the id of a message; null if it has none. */
+    /** Subscribes in the router. {@code sender} tells whose RPC the router is reading. */
+    void join(Supplier<PeerId> sender) {
+        context.router.join(context.host.now(), name, message -> idOf(message, sender.get()), perSecond);
+        if (ids == null) {
+            context.router.translateIds(name, preset == null ? null : preset.format());
+        }
+    }
+
+    /** Returns the id that the application sees, given the router's. */
+    private MessageId shownId(Rpc.Message message, MessageId id) {
+        return preset == null ? id : preset.of(new NodeMessage(message, null, context.self));
+    }
+
+    /** Returns the router's id of a message; null if it has none. */
     @Nullable MessageId idOf(Rpc.Message message, PeerId forwarder) {
         if (ids == null) {
             return authorAndSequence(message);
@@ -135,7 +154,7 @@ final class NodeTopic implements PeerTopic {
     NodeMessage view(Arrival arrival) {
         return new NodeMessage(
                 arrival.message(),
-                arrival.id(),
+                shownId(arrival.message(), arrival.id()),
                 arrival.from(),
                 () -> context.futures.read(() -> List.copyOf(context.router.senders(arrival))));
     }
@@ -197,12 +216,12 @@ final class NodeTopic implements PeerTopic {
                 return;
             }
             topics.activate(NodeTopic.this);
-            NodeMessage message = new NodeMessage(wire, id, context.self);
+            NodeMessage message = new NodeMessage(wire, shownId(wire, id), context.self);
             validation.submit(message, reason -> {
                 if (closed) {
                     failed("the topic is closed");
                 } else if (reason == null) {
-                    publisher.add(message, this);
+                    publisher.add(id, message, this);
                 } else {
                     failed("this peer's validator " + refusal(reason));
                 }

@@ -6,6 +6,7 @@ import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.Explanation;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
+import dev.hearsay.gossipsub.NeighborEvent;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.PeerInfo;
@@ -14,6 +15,7 @@ import dev.hearsay.gossipsub.router.Arrival;
 import dev.hearsay.gossipsub.router.Router;
 import dev.hearsay.gossipsub.router.RouterOutbox;
 import dev.hearsay.gossipsub.router.Rpc;
+import dev.hearsay.gossipsub.wire.PeerQuery;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -21,6 +23,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,8 +36,8 @@ import org.slf4j.LoggerFactory;
 final class PeerNode implements Peer {
     private static final Logger LOG = LoggerFactory.getLogger(PeerNode.class);
 
-    /** A changed address book is saved after this many heartbeats, and at the end. */
-    private static final int SAVE_HEARTBEATS = 10;
+    /** A changed address book is saved after this many seconds, and at the end. */
+    private static final int SAVE_SECONDS = 10;
 
     private final Host host;
     private final NodeSettings settings;
@@ -41,7 +45,7 @@ final class PeerNode implements Peer {
     private final Context context;
     private final Neighbors neighbors;
     private List<Multiaddr> saved;
-    private long heartbeats;
+    private long seconds;
 
     PeerNode(Host host, NodeSettings settings) {
         this.host = host;
@@ -53,8 +57,10 @@ final class PeerNode implements Peer {
     }
 
     void start() {
+        host.execute(() -> host.serve(PeerQuery.PROTOCOL));
         host.start(neighbors);
         host.execute(this::heartbeat);
+        host.execute(this::tick);
     }
 
     @Override
@@ -82,8 +88,42 @@ final class PeerNode implements Peer {
         requireNonNull(address, "address is null");
         CompletableFuture<PeerId> result = context.futures.make();
         Reply<PeerId> reply = context.futures.reply(result, id -> id, () -> "cannot connect to " + address);
-        host.execute(() -> host.dial(address, reply));
+        Consumer<PeerId> reached = id -> {
+            if (context.bans.contains(id)) {
+                reply.failed("it is banned");
+            } else {
+                neighbors.keep(id);
+                reply.done(id);
+            }
+        };
+        host.execute(() -> host.dial(address, Reply.of(reached, reply::failed)));
         return result;
+    }
+
+    @Override
+    public PeerTopic.Subscription watchNeighbors(Consumer<NeighborEvent> listener) {
+        requireNonNull(listener, "listener is null");
+        if (context.closed.get()) {
+            throw new IllegalStateException(Futures.CLOSED);
+        }
+        return neighbors.watchers.add(listener);
+    }
+
+    @Override
+    public void disconnect(PeerId neighbor) {
+        requireNonNull(neighbor, "neighbor is null");
+        host.execute(() -> neighbors.disconnect(neighbor, "the application disconnected it"));
+    }
+
+    @Override
+    public void ban(PeerId peer, Duration time) {
+        context.bans.add(requireNonNull(peer, "peer is null"), requireNonNull(time, "time is null"));
+        host.execute(() -> neighbors.disconnect(peer, "it is banned"));
+    }
+
+    @Override
+    public void unban(PeerId peer) {
+        context.bans.remove(requireNonNull(peer, "peer is null"));
     }
 
     @Override
@@ -152,12 +192,23 @@ final class PeerNode implements Peer {
             return;
         }
         host.schedule(settings.router().heartbeatNanos(), this::heartbeat);
+        if (context.backpressure.hasPaused()) {
+            router.excusePromises();
+        }
         router.heartbeat(host.now());
         neighbors.topics.flush();
+    }
+
+    private void tick() {
+        if (context.closed.get()) {
+            return;
+        }
+        host.schedule(TimeUnit.SECONDS.toNanos(1), this::tick);
+        neighbors.directory.tick();
         neighbors.discovery.tick();
         AddressFile file = settings.file();
-        long revision = ++heartbeats;
-        if (file != null && revision % SAVE_HEARTBEATS == 0 && bookChanged()) {
+        long revision = ++seconds;
+        if (file != null && revision % SAVE_SECONDS == 0 && bookChanged()) {
             List<Multiaddr> addresses = saved;
             context.workers.execute(() -> file.save(revision, addresses));
         }
@@ -184,8 +235,8 @@ final class PeerNode implements Peer {
         stats.put("mesh_links", mesh);
         stats.put("validating", validating);
         stats.put("known_peers", (long) neighbors.discovery.book.size());
-        stats.put("dials", neighbors.discovery.dials);
-        stats.put("dials_failed", neighbors.discovery.dialsFailed);
+        stats.put("dials", neighbors.discovery.dialer.dials);
+        stats.put("dials_failed", neighbors.discovery.dialer.dialsFailed);
         stats.put("published", context.published);
         stats.put("publishes_failed", context.publishesFailed);
         stats.put("delivered", context.delivered);
@@ -197,6 +248,10 @@ final class PeerNode implements Peer {
         public void send(PeerId to, Rpc control) {
             if (!host.send(to, control)) {
                 router.count(DropReason.SEND_QUEUE_FULL);
+                if (control.changesState()) {
+                    // The two sides would disagree from here on. A new connection starts afresh.
+                    neighbors.disconnect(to, "it does not read our control messages");
+                }
             }
         }
 
@@ -206,8 +261,8 @@ final class PeerNode implements Peer {
         }
 
         @Override
-        public void cancel(PeerId to, MessageId id) {
-            host.cancel(to, id);
+        public void cancel(PeerId to, String topic, MessageId id) {
+            context.backlog.cancel(to, topic, id);
         }
 
         @Override
@@ -227,7 +282,7 @@ final class PeerNode implements Peer {
 
         @Override
         public void offered(PeerId from, String topic, List<Rpc.PeerInfo> peers) {
-            neighbors.discovery.offered(from, peers);
+            neighbors.discovery.offered(from, topic, peers);
         }
 
         @Override

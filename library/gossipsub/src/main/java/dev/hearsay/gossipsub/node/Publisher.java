@@ -1,27 +1,20 @@
 package dev.hearsay.gossipsub.node;
 
-import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
-import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Router;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sees a topic's own messages out. Each waits, in order, until a subscriber is known and its connection has room, and
- * succeeds when one connection has written it. So the first message after a start is not lost, and a fast publisher is
- * slowed to the pace of its fastest neighbor. Belongs to the loop.
+ * Sees a topic's own messages out. Each waits, in order, until a subscriber is known and the {@link Backlog} has room,
+ * and succeeds when one connection has written it. So the first message after a start is not lost, and a fast publisher
+ * is slowed. Belongs to the loop.
  */
 final class Publisher {
-    /** How soon full connections are tried again. */
-    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final Context context;
     private final Consumer<NodeMessage> deliver;
@@ -40,7 +33,7 @@ final class Publisher {
         this.context = context;
         this.deliver = deliver;
         String within = "no neighbor took the message within " + Durations.text(timeout) + ": ";
-        open = new Deadlines<>(context.host, timeout.toNanos(), late -> {
+        open = new Deadlines<>(context.host, timeout.toNanos(), Long.MAX_VALUE, late -> {
             boolean nobody = context.router.subscribers(late.message.topic()).isEmpty();
             late.fail(within
                     + (nobody
@@ -49,9 +42,9 @@ final class Publisher {
         });
     }
 
-    /** Publishes a message that has passed validation. */
-    void add(NodeMessage message, Reply<MessageId> outcome) {
-        Outgoing outgoing = new Outgoing(message, outcome);
+    /** Publishes a message that has passed validation, under the router's id for it. */
+    void add(MessageId id, NodeMessage message, Reply<MessageId> outcome) {
+        Outgoing outgoing = new Outgoing(id, message, outcome);
         open.add(outgoing);
         queue.add(outgoing);
         flush();
@@ -64,9 +57,9 @@ final class Publisher {
         }
     }
 
-    /** Takes a copy that the router sends, if it is of the message being published. */
-    boolean takes(PeerId subscriber) {
-        return routing != null && routing.subscribers.add(subscriber);
+    /** Returns the reply for the copies that the router is sending, if they are of a message being published. */
+    @Nullable Reply<Void> routing() {
+        return routing;
     }
 
     void close() {
@@ -76,7 +69,7 @@ final class Publisher {
     private void retrySoon() {
         if (!retrying) {
             retrying = true;
-            context.host.schedule(RETRY_NANOS, () -> {
+            context.host.schedule(Backlog.RETRY_NANOS, () -> {
                 retrying = false;
                 flush();
             });
@@ -85,54 +78,38 @@ final class Publisher {
 
     /** One message, and the answers of the connections that have queued it. */
     private final class Outgoing implements Reply<Void> {
+        final MessageId id;
         final NodeMessage message;
         final Reply<MessageId> outcome;
-        final List<PeerId> subscribers = new ArrayList<>();
         int queued;
         boolean over;
 
-        Outgoing(NodeMessage message, Reply<MessageId> outcome) {
+        Outgoing(MessageId id, NodeMessage message, Reply<MessageId> outcome) {
+            this.id = id;
             this.message = message;
             this.outcome = outcome;
         }
 
         /** Returns false if the message has to wait. */
         boolean leave() {
-            if (subscribers.isEmpty()) {
-                routing = this;
-                int result = context.router.publish(context.host.now(), message.id(), message.wire);
-                routing = null;
-                if (result == Router.DUPLICATE) {
-                    fail("a message with this id has been seen already");
-                    return true;
-                }
-                if (subscribers.isEmpty()) {
-                    return false;
-                }
-            } else {
-                // The router has seen the id and would refuse it, so a retry goes to those that it chose.
-                subscribers.retainAll(context.router.subscribers(message.topic()));
-                if (subscribers.isEmpty()) {
-                    fail("each subscriber left before its connection had room");
-                    return true;
-                }
-            }
-            for (PeerId subscriber : subscribers) {
-                queued += context.host.send(subscriber, message.id(), message.wire, this) ? 1 : 0;
-            }
-            if (queued == 0) {
+            if (context.backlog.isCongested(message.topic())) {
                 retrySoon();
                 return false;
             }
-            for (int refused = queued; refused < subscribers.size(); refused++) {
-                context.router.count(DropReason.SEND_QUEUE_FULL);
+            routing = this;
+            queued = context.router.publish(context.host.now(), id, message.wire);
+            routing = null;
+            if (queued == Router.DUPLICATE) {
+                fail("a message with this id has been seen already");
+            } else if (queued > 0) {
+                deliver.accept(message);
             }
-            deliver.accept(message);
-            return true;
+            return queued != 0;
         }
 
         @Override
         public void done(@Nullable Void nothing) {
+            open.served(this);
             if (end()) {
                 outcome.done(message.id());
             }
@@ -141,7 +118,7 @@ final class Publisher {
         @Override
         public void failed(String cause) {
             if (--queued == 0) {
-                fail("each connection ended before the message was written: " + cause);
+                fail("no connection has written the message: " + cause);
             }
         }
 

@@ -1,5 +1,8 @@
 package dev.hearsay.gossipsub.node;
 
+import static java.util.Objects.requireNonNull;
+
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,4 +17,19 @@ public interface Reply<T> {
 
     /** Reports failure, with a cause for people, such as "connection refused". */
     void failed(String cause);
+
+    /** Returns a reply that calls one of two functions. It is not for {@code Void}. */
+    static <T> Reply<T> of(Consumer<T> done, Consumer<String> failed) {
+        return new Reply<>() {
+            @Override
+            public void done(@Nullable T value) {
+                done.accept(requireNonNull(value));
+            }
+
+            @Override
+            public void failed(String cause) {
+                failed.accept(cause);
+            }
+        };
+    }
 }

@@ -6,6 +6,7 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.wire.PeerQuery;
 import dev.hearsay.gossipsub.wire.Session;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
@@ -96,6 +97,9 @@ final class Requests {
         if (!NAME.matcher(requireNonNull(protocol, "protocol is null")).matches()) {
             throw new IllegalArgumentException("protocol '" + protocol
                     + "' must be a slash and up to 254 visible ASCII characters, such as /coin/block/1");
+        }
+        if (protocol.equals(PeerQuery.PROTOCOL)) {
+            throw new IllegalArgumentException("protocol '" + protocol + "' belongs to Hearsay; choose another name");
         }
         if (Session.OWN_PROTOCOLS.contains(protocol)) {
             throw new IllegalArgumentException("protocol '" + protocol + "' belongs to libp2p; choose another name");

@@ -5,6 +5,7 @@ import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Arrival;
+import dev.hearsay.gossipsub.router.Limits;
 import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.wire.KeyCache;
 import dev.hearsay.gossipsub.wire.PeerRecord;
@@ -12,6 +13,7 @@ import dev.hearsay.gossipsub.wire.RpcCodec;
 import dev.hearsay.gossipsub.wire.Signatures;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,6 +42,9 @@ final class Signing {
     private final Lane records;
     private final List<Verifier> verifiers = new ArrayList<>();
     private final Map<MessageId, List<Arrival>> underway = new HashMap<>();
+
+    /** Recent peer records, which a seed repeats for each topic and each minute. Belongs to the records' lane. */
+    private final Map<Bytes, Optional<PeerRecord>> knownRecords = new LinkedHashMap<>();
 
     /** Starts at the clock, so that it also rises across restarts. Belongs to the signer's lane. */
     private long sequence;
@@ -96,14 +101,24 @@ final class Signing {
     void open(PeerId peer, Bytes envelope, Consumer<PeerRecord> then) {
         boolean taken = !records.isCrowded()
                 && records.offer(envelope.length(), () -> {
-                    Optional<PeerRecord> record = PeerRecord.open(envelope)
-                            .filter(opened -> opened.peer().equals(peer));
+                    Optional<PeerRecord> record =
+                            openOnce(envelope).filter(opened -> opened.peer().equals(peer));
                     context.host.execute(
                             () -> record.ifPresentOrElse(then, () -> context.router.count(DropReason.BAD_RECORD)));
                 });
         if (!taken) {
             context.router.count(DropReason.VALIDATION_QUEUE_FULL);
         }
+    }
+
+    private Optional<PeerRecord> openOnce(Bytes envelope) {
+        if (envelope.length() > Limits.MAX_RECORD_BYTES) {
+            return PeerRecord.open(envelope);
+        }
+        if (knownRecords.size() > AddressBook.MAX_PEERS) {
+            knownRecords.remove(knownRecords.keySet().iterator().next());
+        }
+        return knownRecords.computeIfAbsent(envelope, PeerRecord::open);
     }
 
     private boolean joinsEqualCopy(Arrival arrival) {

@@ -49,6 +49,12 @@ final class Target {
         return !dialing && now - notBefore >= 0;
     }
 
+    /** Ends the wait, because there is reason to think that a dial will succeed. */
+    void reset(long now) {
+        failures = 0;
+        notBefore = now;
+    }
+
     /** Moves on to the next address, and waits once all have been tried. */
     void failed(long now, String cause, Prng random) {
         turn = (turn + 1) % addresses.size();

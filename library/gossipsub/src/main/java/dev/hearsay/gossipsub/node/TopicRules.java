@@ -79,8 +79,7 @@ final class TopicRules implements PeerTopic.Builder {
 
     @Override
     public TopicRules validationTimeout(Duration timeout) {
-        // A verdict must come while the message's id is remembered.
-        validationTimeout = timeout("validationTimeout", timeout, Duration.ofMinutes(1), "a minute");
+        validationTimeout = timeout("validationTimeout", timeout, Validation.LONGEST_WAIT, "a minute");
         return this;
     }
 
@@ -92,6 +91,10 @@ final class TopicRules implements PeerTopic.Builder {
 
     @Override
     public PeerTopic join() {
+        if (!signed && ids instanceof AuthorIds) {
+            throw new IllegalStateException(
+                    "topic '" + name + "' is unsigned, so its ids cannot come from authors; use MessageIds.SHA_256");
+        }
         return join.apply(this);
     }
 

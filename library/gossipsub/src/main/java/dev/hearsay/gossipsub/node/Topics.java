@@ -4,18 +4,17 @@ import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.PeerId;
 import dev.hearsay.gossipsub.router.Arrival;
+import dev.hearsay.gossipsub.router.Limits;
 import dev.hearsay.gossipsub.router.Rpc;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /** The topics of a peer. Passes the router's messages to the topic that they belong to. */
 final class Topics {
     final Signing signing;
 
-    /** Says why there may be no subscriber. */
-    final Supplier<String> diagnosis;
+    final Discovery discovery;
 
     private final Context context;
 
@@ -30,10 +29,10 @@ final class Topics {
     /** Whose RPC the router is reading. */
     private PeerId sender;
 
-    Topics(Context context, Signing signing, Supplier<String> diagnosis) {
+    Topics(Context context, Signing signing, Discovery discovery) {
         this.context = context;
         this.signing = signing;
-        this.diagnosis = diagnosis;
+        this.discovery = discovery;
         sender = context.self;
     }
 
@@ -43,6 +42,10 @@ final class Topics {
         }
         if (joined.containsKey(rules.name)) {
             throw new IllegalStateException("topic '" + rules.name + "' is joined already; keep its PeerTopic");
+        }
+        if (joined.size() >= Limits.MAX_TOPICS_PER_PEER) {
+            throw new IllegalStateException("cannot join '" + rules.name + "': neighbors ignore a peer's topics beyond "
+                    + Limits.MAX_TOPICS_PER_PEER + "; close one first");
         }
         NodeTopic topic = new NodeTopic(context, this, rules);
         joined.put(rules.name, topic);
@@ -56,6 +59,7 @@ final class Topics {
                 topic.publisher.close();
                 if (active.remove(topic.name(), topic)) {
                     context.router.leave(context.host.now(), topic.name());
+                    discovery.left(topic.name());
                 }
             });
         }
@@ -70,8 +74,8 @@ final class Topics {
     /** Subscribes to the topic in the network, unless that has been done. */
     void activate(NodeTopic topic) {
         if (active.putIfAbsent(topic.name(), topic) == null) {
-            context.router.join(
-                    context.host.now(), topic.name(), message -> topic.idOf(message, sender), topic.perSecond);
+            topic.join(() -> sender);
+            discovery.joined(topic.name());
         }
     }
 
@@ -94,9 +98,7 @@ final class Topics {
 
     void forward(PeerId to, MessageId id, Rpc.Message message) {
         NodeTopic topic = active.get(message.topic());
-        if ((topic == null || !topic.publisher.takes(to)) && !context.host.send(to, id, message, null)) {
-            context.router.count(DropReason.SEND_QUEUE_FULL);
-        }
+        context.backlog.send(to, id, message, topic == null ? null : topic.publisher.routing());
     }
 
     void verify(Arrival arrival) {

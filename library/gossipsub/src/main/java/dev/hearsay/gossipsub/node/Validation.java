@@ -4,6 +4,7 @@ import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.Verdict;
 import dev.hearsay.node.runtime.LogLimit;
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,9 @@ import org.slf4j.LoggerFactory;
 final class Validation {
     private static final Logger LOG = LoggerFactory.getLogger(Validation.class);
 
+    /** A verdict must come while others remember the message's id, however long the queue. */
+    static final Duration LONGEST_WAIT = Duration.ofMinutes(1);
+
     /** Takes the outcome on the loop, possibly at once. */
     interface Outcome {
         /** The reason is null if the message is accepted. */
@@ -26,6 +30,7 @@ final class Validation {
     private static final class Pending {
         final NodeMessage message;
         final Outcome outcome;
+        volatile boolean asked;
         volatile boolean over;
 
         Pending(NodeMessage message, Outcome outcome) {
@@ -47,9 +52,10 @@ final class Validation {
         topic = rules.name;
         validator = rules.validator;
         lane = new Lane(context.workers);
-        pending = new Deadlines<>(context.host, rules.validationTimeout.toNanos(), late -> {
+        pending = new Deadlines<>(context.host, rules.validationTimeout.toNanos(), LONGEST_WAIT.toNanos(), late -> {
             warn("gave no verdict in time", null);
-            finish(late, DropReason.VALIDATION_TIMEOUT);
+            // If the validator has not seen the message, a later copy gets another chance.
+            finish(late, late.asked ? DropReason.VALIDATION_TIMEOUT : DropReason.VALIDATION_QUEUE_FULL);
         });
     }
 
@@ -86,6 +92,7 @@ final class Validation {
         if (entry.over) {
             return;
         }
+        entry.asked = true;
         try {
             var unused = validator.apply(entry.message).whenComplete((verdict, failure) -> {
                 context.host.execute(() -> answered(entry, verdict, failure));
@@ -96,6 +103,7 @@ final class Validation {
     }
 
     private void answered(Pending entry, @Nullable Verdict verdict, @Nullable Throwable failure) {
+        pending.served(entry);
         if (verdict == null) {
             warn(failure == null ? "returned null" : "failed", failure);
             finish(entry, DropReason.VALIDATOR_FAILED);

@@ -17,6 +17,9 @@ import java.util.List;
  *
  * <p>A message counts as seen only after its signature is checked. Otherwise a forged copy with the same id would
  * suppress the real one.
+ *
+ * <p>An IDONTWANT names no topic, and a hash of the payload is the same on all. So a neighbor that may have meant
+ * another topic gets an IHAVE in place of the message, and can still ask for it.
  */
 final class Forwarding {
     /** Smaller messages are cheaper to receive twice than to decline. Go's default. */
@@ -175,9 +178,32 @@ final class Forwarding {
                 context.drop(DropReason.BAD_ID);
             } else {
                 peer.declined.putIfAbsent(id, context.tick);
-                context.out.cancel(peer.id, id);
+                cancelDeclined(peer, id);
             }
         }
+    }
+
+    private void cancelDeclined(Neighbor peer, MessageId id) {
+        List<MessageCache.Cached> found = cache.find(id);
+        if (found.size() == 1) {
+            SeenCache.Entry entry = found.get(0).entry();
+            Link link = peer.links.get(entry.topic);
+            boolean fetchable = context.tick - found.get(0).tick() < context.config.gossipHeartbeats;
+            if (link != null && (fetchable || !mayMeanAnotherTopic(link))) {
+                withhold(link, entry.id);
+                context.out.cancel(peer.id, entry.topic, entry.id);
+            }
+        }
+    }
+
+    private static void withhold(Link link, MessageId id) {
+        if (link.subscribed && mayMeanAnotherTopic(link)) {
+            link.withheld.add(id);
+        }
+    }
+
+    private static boolean mayMeanAnotherTopic(Link link) {
+        return !link.topic.translated && link.peer.subscriptions.size() > 1;
     }
 
     void expireDeclined(Neighbor peer) {
@@ -201,34 +227,41 @@ final class Forwarding {
                 scores.deliveredInTime(topic, peer);
             }
             if (isLarge(message) && peer.connected) {
-                context.out.cancel(peer.id, id);
+                context.out.cancel(peer.id, topic.name, id);
             }
         }
         return false;
     }
 
     private void decline(Topic topic, Arrival arrival) {
-        Rpc frame = new Rpc(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(arrival.id()));
-        topic.mesh.forEach(link -> decline(link.peer, arrival, frame));
+        topic.mesh.forEach(link -> decline(link, arrival));
         // An author that floods its message may still have our copy in its queue.
         Bytes from = arrival.message().from();
         Neighbor author = from == null ? null : neighbors.connected(from);
         Link link = author == null ? null : author.links.get(topic.name);
         if (link != null && !link.inMesh) {
-            decline(link.peer, arrival, frame);
+            decline(link, arrival);
         }
     }
 
-    private void decline(Neighbor peer, Arrival arrival, Rpc frame) {
-        if (peer != arrival.sender && peer.contact.version() == Version.V1_2) {
-            context.out.send(peer.id, frame);
+    private void decline(Link link, Arrival arrival) {
+        Neighbor peer = link.peer;
+        MessageId id = link.topic.idFor(peer, arrival.id());
+        if (id != null && peer != arrival.sender && peer.contact.version() == Version.V1_2) {
+            context.out.send(
+                    peer.id, new Rpc(List.of(), List.of(), List.of(), List.of(), List.of(), List.of(), List.of(id)));
         }
     }
 
     private void forward(Arrival arrival, List<Link> links, List<Neighbor> senders) {
         for (Link link : links) {
             Neighbor peer = link.peer;
-            if (!senders.contains(peer) && !peer.declined.containsKey(arrival.id()) && !isAuthor(peer.id, arrival)) {
+            if (senders.contains(peer) || isAuthor(peer.id, arrival)) {
+                continue;
+            }
+            if (!peer.declined.isEmpty() && peer.declined.containsKey(link.topic.idFor(peer, arrival.id()))) {
+                withhold(link, arrival.id());
+            } else {
                 context.out.forward(peer.id, arrival.id(), arrival.message());
             }
         }

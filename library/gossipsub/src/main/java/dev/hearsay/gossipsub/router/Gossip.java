@@ -62,27 +62,63 @@ final class Gossip {
 
     void announce(Topic topic) {
         // A new mesh peer has missed what we forwarded before, and would never hear of it.
-        List<Link> receivers = Context.filter(topic.mesh, link -> link.newInMesh);
-        receivers.forEach(link -> link.newInMesh = false);
-        List<MessageId> ids = cache.recent(topic.name);
-        if (ids.isEmpty()) {
-            return;
+        List<Link> receivers = Context.filter(topic.mesh, link -> link.catchingUp && topic.formatOf(link.peer) != null);
+        receivers.forEach(link -> link.catchingUp = false);
+        for (Link link : topic.subscribers) {
+            if (!link.withheld.isEmpty()) {
+                announce(link, link.withheld);
+                link.withheld.clear();
+            }
         }
+        List<MessageId> ids = cache.recent(topic.name);
+        if (!ids.isEmpty()) {
+            receivers.addAll(chooseOutsideMesh(topic));
+            receivers.forEach(link -> announce(link, ids));
+        }
+    }
+
+    /**
+     * Adds to the specification's random choice whoever would otherwise miss a message's last announcement. By chance
+     * alone, a subscriber with no other honest neighbor would hear of only 58 % of the messages.
+     */
+    private List<Link> chooseOutsideMesh(Topic topic) {
         RouterConfig config = context.config;
         List<Link> outside = Context.filter(
                 topic.subscribers,
-                link -> !link.inMesh && !link.peer.isDirect() && mayGossip(link.peer) && !topic.fanout.contains(link));
+                link -> !link.inMesh
+                        && !link.peer.isDirect()
+                        && mayGossip(link.peer)
+                        && !topic.fanout.contains(link)
+                        && topic.formatOf(link.peer) != null);
         int count = Math.max(config.gossipPeers, (int) (config.gossipShare * outside.size()));
-        receivers.addAll(context.choose(outside, count));
-        for (Link link : receivers) {
-            int room = Limits.MAX_IHAVE_IDS - link.peer.idsAnnounced;
-            // Each neighbor gets another sample of a long list, so that together they hear of everything.
-            List<MessageId> some =
-                    ids.size() <= room ? ids : new ArrayList<>(context.choose(new ArrayList<>(ids), room));
-            if (!some.isEmpty()) {
-                link.peer.idsAnnounced += some.size();
-                context.controlFor(link.peer).ihave.add(new Rpc.IHave(topic.name, some));
+        List<Link> chosen = new ArrayList<>(context.choose(outside, count));
+        if (config.gossipShare > 0) {
+            chosen.addAll(Context.filter(
+                    outside.subList(chosen.size(), outside.size()),
+                    link -> context.tick - link.announcedAt >= config.gossipHeartbeats));
+        }
+        chosen.forEach(link -> link.announcedAt = context.tick);
+        return chosen;
+    }
+
+    private void announce(Link link, List<MessageId> ids) {
+        Neighbor peer = link.peer;
+        // Each neighbor gets another sample of a list that may be too long, so that together they hear of everything.
+        boolean fits = ids.size() <= (Limits.MAX_IHAVE_BYTES - peer.idBytesAnnounced) / MessageId.MAX_LENGTH;
+        List<MessageId> some = new ArrayList<>();
+        for (MessageId id : fits ? ids : context.choose(new ArrayList<>(ids), Limits.MAX_IHAVE_IDS)) {
+            if (peer.idsAnnounced >= Limits.MAX_IHAVE_IDS || peer.idBytesAnnounced >= Limits.MAX_IHAVE_BYTES) {
+                break;
             }
+            MessageId theirs = link.topic.idFor(peer, id);
+            if (theirs != null) {
+                peer.idsAnnounced++;
+                peer.idBytesAnnounced += theirs.bytes().length();
+                some.add(theirs);
+            }
+        }
+        if (!some.isEmpty()) {
+            context.controlFor(peer).ihave.add(new Rpc.IHave(link.topic.name, some));
         }
     }
 
@@ -106,21 +142,35 @@ final class Gossip {
     }
 
     private void request(Neighbor peer, Topic topic, List<MessageId> ids, List<Neighbor.Promise> asked) {
-        for (MessageId id : ids) {
-            if (Limits.isTooLong(id)) {
+        Link link = peer.link(topic);
+        for (MessageId theirs : ids) {
+            if (Limits.isTooLong(theirs)) {
                 context.drop(DropReason.BAD_ID);
-            } else if (seen.get(topic.name, id) == null) {
-                if (peer.idsRequested >= Limits.MAX_IHAVE_IDS) {
-                    context.drop(DropReason.IHAVE_LIMIT);
-                    return;
-                }
-                peer.idsRequested++;
-                if (claim(peer, topic, id)) {
-                    context.controlFor(peer).iwant.add(id);
-                    asked.add(new Neighbor.Promise(topic.name, id, context.now));
-                }
+                continue;
+            }
+            link.shownFormat = topic.translated ? IdFormat.of(theirs) : null;
+            MessageId id = topic.localId(theirs);
+            SeenCache.Entry entry = seen.get(topic.name, id);
+            if (entry != null) {
+                link.deliveredAt = entry.state == SeenCache.State.ACCEPTED ? context.tick : link.deliveredAt;
+            } else if (!reserveRequest(peer, theirs)) {
+                context.drop(DropReason.IHAVE_LIMIT);
+                return;
+            } else if (claim(peer, topic, id)) {
+                context.controlFor(peer).iwant.add(theirs);
+                asked.add(new Neighbor.Promise(topic.name, id, context.now));
             }
         }
+    }
+
+    /** Counts an id towards what a neighbor is asked for in one heartbeat, and returns false if there is no room. */
+    private static boolean reserveRequest(Neighbor peer, MessageId id) {
+        if (peer.idsRequested >= Limits.MAX_IHAVE_IDS || peer.idBytesRequested >= Limits.MAX_IHAVE_BYTES) {
+            return false;
+        }
+        peer.idsRequested++;
+        peer.idBytesRequested += id.bytes().length();
+        return true;
     }
 
     /** Notes an announcement, and returns whether the neighbor is to be asked at once. */
@@ -160,7 +210,7 @@ final class Gossip {
                     context.drop(DropReason.IWANT_LIMIT);
                 } else {
                     cached.requests().add(peer);
-                    context.out.forward(peer.id, id, cached.message());
+                    context.out.forward(peer.id, cached.entry().id, cached.message());
                 }
             }
         }
@@ -187,9 +237,9 @@ final class Gossip {
     /** Holds nobody to a promise: this late, an honest announcer may have dropped the message from its cache. */
     private void askFallbacks(MessageId id, Request request) {
         for (Neighbor peer : request.fallbacks) {
-            if (peer.connected && mayGossip(peer) && peer.idsRequested < Limits.MAX_IHAVE_IDS) {
-                peer.idsRequested++;
-                context.controlFor(peer).iwant.add(id);
+            MessageId theirs = request.topic.idFor(peer, id);
+            if (theirs != null && peer.connected && mayGossip(peer) && reserveRequest(peer, theirs)) {
+                context.controlFor(peer).iwant.add(theirs);
             }
         }
     }
@@ -200,7 +250,7 @@ final class Gossip {
             boolean kept = seen.get(promise.topic(), promise.id()) != null;
             // Our own overload also breaks promises, so they may cost a neighbor its gossip, but no more.
             if (!kept && mayGossip(peer) && topics.joined(promise.topic()) != null) {
-                scores.violated(peer, promise.topic(), 1, "announced a message and did not send it");
+                scores.violated(peer, promise.topic(), "announced a message and did not send it");
             }
         }
     }

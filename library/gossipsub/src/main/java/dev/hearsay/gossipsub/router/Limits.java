@@ -16,6 +16,9 @@ public final class Limits {
     /** Ids announced to a neighbor, or requested from it, in one heartbeat. Go's default. */
     public static final int MAX_IHAVE_IDS = 5000;
 
+    /** Bytes of those ids. They fit into the ten frames that others read in a heartbeat, at Rust's 16 KiB a frame. */
+    public static final int MAX_IHAVE_BYTES = 120 << 10;
+
     /** Frames with an IHAVE from a neighbor in one heartbeat. Go's default. */
     public static final int MAX_IHAVE_FRAMES = 10;
 

@@ -72,9 +72,8 @@ final class Mesh {
             return;
         } else if (peer.isDirect()) {
             refuse(link, "direct peers stay outside the mesh", false);
-        } else if (link.backingOff && context.now - link.backoffEnd < 0 && peer.contact.version() != Version.V1_0) {
-            int count = context.now - link.backoffStart < EAGER_GRAFT_NANOS ? 2 : 1;
-            scores.violated(peer, link.topic.name, count, "grafted during a backoff");
+        } else if (link.forbidsGraft(context.now)) {
+            scores.graftedEarly(link, context.now - link.backoffStart < EAGER_GRAFT_NANOS ? 2 : 1);
             sendPrune(link, BACKOFF_SECONDS, false);
         } else if (peer.score < 0) {
             refuse(link, "negative score", false);
@@ -82,6 +81,16 @@ final class Mesh {
             refuse(link, "the mesh is full", true);
         } else {
             add(link, "it asked");
+        }
+    }
+
+    /** Repeats our GRAFTs, which a broken stream may have lost. */
+    void onStreamReopened(Neighbor peer) {
+        for (Link link : peer.links.values()) {
+            if (link.inMesh) {
+                link.catchingUp = true;
+                context.controlFor(peer).graft.add(link.topic.name);
+            }
         }
     }
 
@@ -106,6 +115,17 @@ final class Mesh {
     void expireBackoff(Link link) {
         if (link.backingOff && context.now - link.backoffEnd >= SLACK_NANOS) {
             link.backingOff = false;
+        }
+    }
+
+    /** Gives a seed's offers to those who have not heard of everybody, before reminders use them up. */
+    void introduceNewcomers(Topic topic) {
+        int suggestible = PeerExchange.suggestible(topic);
+        for (Link link : topic.subscribers) {
+            link.suggested = Math.min(link.suggested, PeerExchange.others(link, suggestible));
+            if (link.suggested < PeerExchange.others(link, suggestible)) {
+                introduce(link, suggestible);
+            }
         }
     }
 
@@ -201,7 +221,7 @@ final class Mesh {
 
     private void add(Link link, String reason) {
         link.inMesh = true;
-        link.newInMesh = true;
+        link.catchingUp = true;
         link.topic.mesh.add(link);
         context.decide(link.peer, Action.GRAFTED, link.topic.name, reason);
     }

@@ -41,11 +41,15 @@ final class MessageCache {
         }
     }
 
-    /** Returns the messages with this id. An IWANT names no topic, so there can be one for each. */
+    /** Returns the messages that a neighbor may mean by an id. It names no topic, so there can be one for each. */
     List<Cached> find(MessageId id) {
+        MessageId normalized = IdFormat.normalize(id);
         List<Cached> found = new ArrayList<>();
         for (Map<MessageId, Cached> messages : byTopic.values()) {
             Cached cached = messages.get(id);
+            if (cached == null && !normalized.equals(id)) {
+                cached = messages.get(normalized);
+            }
             if (cached != null) {
                 found.add(cached);
             }

@@ -23,6 +23,9 @@ final class Neighbor {
 
     @Nullable Bytes record;
 
+    /** The format of ids that its software has by default. Null until it has identified itself. */
+    @Nullable IdFormat likelyFormat;
+
     /** All topics that it subscribes to, whether or not we care about them. */
     final Set<String> subscriptions = new LinkedHashSet<>();
 
@@ -33,6 +36,9 @@ final class Neighbor {
 
     /** The score as of the last heartbeat or penalty. */
     double score;
+
+    /** The part of the score that P6 makes up: 0 or less. */
+    double crowding;
 
     boolean graylisted;
 
@@ -46,6 +52,8 @@ final class Neighbor {
     int ihaveFrames;
     int idsRequested;
     int idsAnnounced;
+    int idBytesRequested;
+    int idBytesAnnounced;
     int idsDeclined;
     int offers;
 
@@ -73,6 +81,11 @@ final class Neighbor {
         return score >= threshold || isDirect();
     }
 
+    /** Returns whether nothing counts against it but its address. */
+    boolean isWellBehaved() {
+        return score >= crowding;
+    }
+
     Link link(Topic topic) {
         Link link = links.get(topic.name);
         if (link == null) {
@@ -94,6 +107,8 @@ final class Neighbor {
         ihaveFrames = 0;
         idsRequested = 0;
         idsAnnounced = 0;
+        idBytesRequested = 0;
+        idBytesAnnounced = 0;
         idsDeclined = 0;
         offers = 0;
     }

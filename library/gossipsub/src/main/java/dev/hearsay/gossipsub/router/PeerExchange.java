@@ -21,7 +21,7 @@ final class PeerExchange {
 
     /** Returns other subscribers for a neighbor that finds no room in the mesh. */
     List<Rpc.PeerInfo> suggest(Link to) {
-        if (!context.config.peerExchange || to.peer.score < 0) {
+        if (!context.config.peerExchange || !to.peer.isWellBehaved()) {
             return List.of();
         }
         if (to.peer.offers >= Limits.MAX_OFFERS) {
@@ -45,11 +45,16 @@ final class PeerExchange {
 
     /** Returns whether a seed should write to a subscriber: it knows more peers than it has named, or has waited. */
     static boolean isDue(Link link, int suggestible) {
-        int others = Math.min(Limits.MAX_EXCHANGED_PEERS, suggestible - (isSuggestible(link) ? 1 : 0));
+        int others = others(link, suggestible);
         return (others > link.suggested || (others > 0 && !link.backingOff))
                 && link.peer.offers < Limits.MAX_OFFERS
-                && link.peer.score >= 0
+                && link.peer.isWellBehaved()
                 && link.peer.contact.version() != Version.V1_0;
+    }
+
+    /** Returns how many peers an offer to this subscriber would name. */
+    static int others(Link link, int suggestible) {
+        return Math.min(Limits.MAX_EXCHANGED_PEERS, suggestible - (isSuggestible(link) ? 1 : 0));
     }
 
     /** Without a DHT, a peer's id is useless unless its addresses come with it. */
@@ -62,7 +67,7 @@ final class PeerExchange {
             return;
         }
         boolean named = from.contact.role() != Contact.Role.ORDINARY;
-        if (!named && from.score < Scores.EXCHANGE_THRESHOLD) {
+        if (named ? !from.isDirect() && !from.isWellBehaved() : from.score < Scores.EXCHANGE_THRESHOLD) {
             context.drop(DropReason.UNTRUSTED_EXCHANGE);
             return;
         }

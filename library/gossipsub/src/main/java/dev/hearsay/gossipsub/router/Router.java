@@ -1,5 +1,7 @@
 package dev.hearsay.gossipsub.router;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Bytes;
 import dev.hearsay.gossipsub.DropReason;
 import dev.hearsay.gossipsub.Explanation;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class Router {
     /** What {@link #publish} returns for a message whose id was seen recently. */
     public static final int DUPLICATE = -1;
+
+    /** Stands for a heartbeat long before the first. */
+    static final int NEVER = Integer.MIN_VALUE / 2;
 
     private final Context context;
     private final Neighbors neighbors;
@@ -63,6 +68,17 @@ public final class Router {
         context.flush();
     }
 
+    /**
+     * Declares that a joined topic has ids in {@link IdFormat#GO}, and gossips with each neighbor in its own format.
+     *
+     * @param assumed a neighbor's format until it announces a message; null to go by {@link #onIdentified}
+     */
+    public void translateIds(String name, @Nullable IdFormat assumed) {
+        Topic topic = requireNonNull(topics.joined(name), "the topic is not joined");
+        topic.translated = true;
+        topic.assumedFormat = assumed;
+    }
+
     /** Unsubscribes from a topic, if it is joined. */
     public void leave(long now, String topic) {
         context.now = now;
@@ -99,7 +115,32 @@ public final class Router {
         context.flush();
     }
 
-    /** Removes a neighbor. Its penalties and backoffs are retained for ten minutes. */
+    /** Notes the format of ids that a neighbor's software has by default. */
+    public void onIdentified(PeerId id, IdFormat likely) {
+        Neighbor peer = neighbors.connected(id);
+        if (peer != null) {
+            peer.likelyFormat = likely;
+        }
+    }
+
+    /** Tells a neighbor our topics and meshes again, because frames were lost with the stream that carried them. */
+    public void onStreamReopened(long now, PeerId id) {
+        context.now = now;
+        Neighbor peer = neighbors.connected(id);
+        if (peer != null) {
+            peer.promises.clear();
+            topics.onConnected(peer);
+            mesh.onStreamReopened(peer);
+            context.flush();
+        }
+    }
+
+    /** Releases all neighbors from their promises, because the driver has not been reading their answers. */
+    public void excusePromises() {
+        neighbors.all().forEach(peer -> peer.promises.clear());
+    }
+
+    /** Removes a neighbor. Its penalties and backoffs are retained for ten minutes, and go on fading. */
     public void onDisconnected(long now, PeerId id) {
         context.now = now;
         Neighbor peer = neighbors.connected(id);
@@ -177,6 +218,9 @@ public final class Router {
             if (topic != null) {
                 exchange.onSuggested(peer, prune);
                 mesh.onPrune(peer.link(topic), prune);
+            } else if (!context.config.seed && peer.links.containsKey(prune.topic())) {
+                // We have just left the topic, and must keep the backoff if we join it again.
+                mesh.onPrune(peer.links.get(prune.topic()), prune);
             }
         }
     }
@@ -207,25 +251,33 @@ public final class Router {
             peer.resetLimits();
             forwarding.expireDeclined(peer);
             gossip.checkPromises(peer);
-            for (Iterator<Link> links = peer.links.values().iterator(); links.hasNext(); ) {
-                Link link = links.next();
-                mesh.expireBackoff(link);
-                if (link.isIdle()) {
-                    links.remove();
-                }
-            }
-            scores.fade(peer);
+            age(peer);
         }
+        neighbors.retained().forEach(this::age);
         neighbors.expire();
         topics.expire();
         seen.expire();
         cache.expire();
         gossip.followUp();
+        if (context.config.seed) {
+            topics.all().forEach(mesh::introduceNewcomers);
+        }
         for (Topic topic : topics.all()) {
             mesh.heartbeat(topic);
             gossip.announce(topic);
         }
         context.flush();
+    }
+
+    private void age(Neighbor peer) {
+        for (Iterator<Link> links = peer.links.values().iterator(); links.hasNext(); ) {
+            Link link = links.next();
+            mesh.expireBackoff(link);
+            if (link.isIdle()) {
+                links.remove();
+            }
+        }
+        scores.fade(peer);
     }
 
     /** Returns the neighbors that have sent a message that is being validated, in order of arrival. */
@@ -253,6 +305,27 @@ public final class Router {
     public boolean isGraylisted(PeerId id) {
         Neighbor peer = neighbors.known(id);
         return peer != null && peer.graylisted;
+    }
+
+    /** Returns whether a peer's score is 0 or more, apart from what its address costs it. */
+    public boolean isWellBehaved(PeerId id) {
+        Neighbor peer = neighbors.known(id);
+        return peer == null || peer.isWellBehaved();
+    }
+
+    /** Returns the subscribers of a joined topic that have sent or announced a valid message within that time. */
+    public List<PeerId> deliverers(String name, long withinNanos) {
+        List<PeerId> ids = new ArrayList<>();
+        Topic topic = topics.joined(name);
+        if (topic != null) {
+            long since = context.tick - withinNanos / context.config.heartbeatNanos;
+            for (Link link : topic.subscribers) {
+                if (link.deliveredAt >= since) {
+                    ids.add(link.peer.id);
+                }
+            }
+        }
+        return ids;
     }
 
     /** Returns the neighbors in a topic's mesh. */

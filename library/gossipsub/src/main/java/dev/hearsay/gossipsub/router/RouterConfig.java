@@ -17,7 +17,7 @@ public final class RouterConfig {
     final int gossipHeartbeats;
     final int cacheHeartbeats;
     final long heartbeatNanos;
-    final long seenNanos = 120 * Context.SECOND;
+    final long seenNanos;
     final boolean seed;
     final boolean peerExchange;
     final boolean floodPublish;
@@ -36,6 +36,7 @@ public final class RouterConfig {
         gossipShare = builder.gossipShare;
         gossipHeartbeats = builder.gossipHeartbeats;
         heartbeatNanos = builder.heartbeatNanos;
+        seenNanos = builder.seenNanos;
         // However short the heartbeat, a message stays available for two seconds after its last announcement.
         cacheHeartbeats = gossipHeartbeats + (int) Math.max(2, 2 * Context.SECOND / heartbeatNanos);
         peerExchange = seed || builder.peerExchange;
@@ -84,6 +85,7 @@ public final class RouterConfig {
         private double gossipShare = 0.25;
         private int gossipHeartbeats = 3;
         private long heartbeatNanos = Context.SECOND;
+        private long seenNanos = 120 * Context.SECOND;
         private boolean seed;
         private boolean peerExchange = true;
         private boolean floodPublish = true;
@@ -115,7 +117,7 @@ public final class RouterConfig {
 
         /**
          * Sets who hears of a message: in each of so many heartbeats, that share of the subscribers outside the mesh,
-         * but at least that many peers (D_lazy).
+         * but at least that many peers (D_lazy). With a share above 0, each of them hears of it at least once.
          */
         public Builder gossip(int peers, double share, int heartbeats) {
             require(peers >= 0, "gossip needs 0 or more peers, not " + peers);
@@ -133,6 +135,15 @@ public final class RouterConfig {
                     interval.compareTo(Duration.ofMillis(10)) >= 0 && interval.compareTo(Duration.ofSeconds(5)) <= 0,
                     "the heartbeat must be from 10 ms to 5 s, but is " + interval);
             heartbeatNanos = interval.toNanos();
+            return this;
+        }
+
+        /** Sets how long the id of a message is remembered, from two minutes to an hour. */
+        public Builder rememberIds(Duration time) {
+            require(
+                    time.compareTo(Duration.ofMinutes(2)) >= 0 && time.compareTo(Duration.ofHours(1)) <= 0,
+                    "ids must be remembered for 2 minutes to an hour, not " + time);
+            seenNanos = time.toNanos();
             return this;
         }
 

@@ -19,7 +19,7 @@ public interface RouterOutbox {
     void forward(PeerId to, MessageId id, Rpc.Message message);
 
     /** Removes a queued copy, if there is one: the neighbor already has the message. */
-    void cancel(PeerId to, MessageId id);
+    void cancel(PeerId to, String topic, MessageId id);
 
     /** Asks for a check of the signature. The answer is {@link Router#onVerified} or {@link Router#onDropped}. */
     void verify(Arrival arrival);

@@ -31,6 +31,11 @@ public record Rpc(
         return new Rpc(List.of(), List.of(message), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
+    /** Returns whether the frame changes subscriptions or meshes, so that its loss would not heal. */
+    public boolean changesState() {
+        return !subscriptions.isEmpty() || !graft.isEmpty() || !prune.isEmpty();
+    }
+
     /** The sender joins a topic, or leaves it. */
     public record Subscription(String topic, boolean subscribe) {}
 

@@ -50,6 +50,11 @@ final class Scores {
     private static final double ACTIVATION_SECONDS = 5;
 
     private static final double ADDRESS_POINTS = 10;
+
+    /** More than all rewards, and less than the default gossip threshold: a crowd leaves the mesh, and still hears. */
+    private static final double MAX_CROWDING = 60;
+
+    private static final String EARLY_GRAFT = "grafted during a backoff";
     private static final double VIOLATION_POINTS = 10;
 
     /** Lost frames and crossing grafts make honest peers break a few rules. Ethereum tolerates as many. */
@@ -89,6 +94,9 @@ final class Scores {
     /** Counts a copy that came first, or soon after the first. */
     void deliveredInTime(Topic topic, Neighbor peer) {
         Link link = peer.links.get(topic.name);
+        if (link != null) {
+            link.deliveredAt = context.tick;
+        }
         if (link != null && link.inMesh) {
             double cap = MAX_CREDIT * OWED_SHARE * topic.scoring.windowMessages();
             link.meshDeliveries = Math.min(link.meshDeliveries + 1, cap);
@@ -118,8 +126,15 @@ final class Scores {
         penalized(peer, null, "reported: " + reason);
     }
 
-    void violated(Neighbor peer, String topic, int count, String reason) {
-        peer.violations += count;
+    /** Counts by topic, and only the worst topic scores: one crossing of frames hits all topics at once. */
+    void graftedEarly(Link link, int count) {
+        link.earlyGrafts += count;
+        link.peer.lastViolation = EARLY_GRAFT;
+        penalized(link.peer, link.topic.name, EARLY_GRAFT);
+    }
+
+    void violated(Neighbor peer, String topic, String reason) {
+        peer.violations++;
         peer.lastViolation = reason;
         penalized(peer, topic, reason);
     }
@@ -148,6 +163,7 @@ final class Scores {
             link.meshDeliveries = fade(link.meshDeliveries, scoring.windowSeconds());
             link.meshFailures = fade(link.meshFailures, FAILURE_SECONDS);
             link.invalid = fade(link.invalid, INVALID_SECONDS);
+            link.earlyGrafts = fade(link.earlyGrafts, VIOLATION_SECONDS);
         }
         peer.reports = fade(peer.reports, INVALID_SECONDS);
         peer.violations = fade(peer.violations, VIOLATION_SECONDS);
@@ -161,6 +177,7 @@ final class Scores {
     /** Recomputes the score that decisions use. */
     void update(Neighbor peer) {
         peer.score = sum(peer, null);
+        peer.crowding = crowding(peer);
         boolean graylisted = !peer.reaches(settings.graylistThreshold());
         if (graylisted != peer.graylisted) {
             peer.graylisted = graylisted;
@@ -224,13 +241,29 @@ final class Scores {
             silence += term(terms, Kind.MESH_FAILURES, peer, link, -SILENCE_POINTS * link.meshFailures);
             faults += term(terms, Kind.INVALID_MESSAGES, peer, link, -settings.invalidPenalty() * invalid);
         }
-        double crowd = Math.max(0, neighbors.sharingAddressWith(peer) - settings.peersPerAddress());
-        double violations = Math.max(0, peer.violations - FREE_VIOLATIONS);
+        double violations = Math.max(0, violations(peer) - FREE_VIOLATIONS);
         faults += term(terms, Kind.REPORTS, peer, null, -settings.reportPenalty() * peer.reports);
-        faults += term(terms, Kind.SHARED_ADDRESS, peer, null, -ADDRESS_POINTS * crowd * crowd);
+        faults += term(terms, Kind.SHARED_ADDRESS, peer, null, crowding(peer));
         faults += term(terms, Kind.BEHAVIOR, peer, null, -VIOLATION_POINTS * violations * violations);
         double correction = Math.min(0, MAX_REWARDS - rewards) + Math.max(0, -MAX_SILENCE - silence);
         return rewards + silence + faults + term(terms, Kind.LIMIT, peer, null, correction);
+    }
+
+    /** Returns P6. It spares those who came first, or a crowd could drive out an honest peer behind the same NAT. */
+    private double crowding(Neighbor peer) {
+        List<Neighbor> sharing = neighbors.sharingAddressWith(peer);
+        int surplus = sharing.size() - settings.peersPerAddress();
+        return surplus <= 0 || sharing.indexOf(peer) < settings.peersPerAddress()
+                ? 0
+                : -Math.min(MAX_CROWDING, ADDRESS_POINTS * surplus * surplus);
+    }
+
+    private static double violations(Neighbor peer) {
+        double earlyGrafts = 0;
+        for (Link link : peer.links.values()) {
+            earlyGrafts = Math.max(earlyGrafts, link.earlyGrafts);
+        }
+        return peer.violations + earlyGrafts;
     }
 
     /** Returns which part of what a mesh peer owes is missing, from 0 to 1. */
@@ -273,8 +306,8 @@ final class Scores {
     private String detail(Kind kind, Neighbor peer) {
         return switch (kind) {
             case REPORTS -> count(peer.reports, "report") + " (" + peer.lastReport + ")";
-            case SHARED_ADDRESS -> neighbors.sharingAddressWith(peer) + " peers at " + peer.contact.ip();
-            case BEHAVIOR -> count(peer.violations, "violation") + " (" + peer.lastViolation + ")";
+            case SHARED_ADDRESS -> neighbors.sharingAddressWith(peer).size() + " peers at " + peer.contact.ip();
+            case BEHAVIOR -> count(violations(peer), "violation") + " (" + peer.lastViolation + ")";
             default -> "limit on the sum over all topics";
         };
     }

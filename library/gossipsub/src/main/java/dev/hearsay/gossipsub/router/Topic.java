@@ -21,6 +21,12 @@ final class Topic {
     /** Computes the id of a message. Null while the topic is not joined. */
     @Nullable Function<Rpc.Message, @Nullable MessageId> ids;
 
+    /** Whether ids consist of author and sequence number, so that neighbors may spell them in any {@link IdFormat}. */
+    boolean translated;
+
+    /** The format that the user says neighbors have. If null, their software decides. */
+    @Nullable IdFormat assumedFormat;
+
     TopicScoring scoring;
 
     /** Whether we have recently published without having joined. */
@@ -35,5 +41,28 @@ final class Topic {
 
     boolean isJoined() {
         return ids != null;
+    }
+
+    /** Returns our id for one that a neighbor has sent. */
+    MessageId localId(MessageId theirs) {
+        return translated ? IdFormat.normalize(theirs) : theirs;
+    }
+
+    /** Returns how a neighbor spells the topic's ids, or null until it has identified itself. */
+    @Nullable IdFormat formatOf(Neighbor peer) {
+        if (!translated) {
+            return IdFormat.GO;
+        }
+        Link link = peer.links.get(name);
+        if (link != null && link.shownFormat != null) {
+            return link.shownFormat;
+        }
+        return assumedFormat != null ? assumedFormat : peer.likelyFormat;
+    }
+
+    /** Returns one of our ids as a neighbor spells it, or null if that is unknown. */
+    @Nullable MessageId idFor(Neighbor peer, MessageId ours) {
+        IdFormat format = formatOf(peer);
+        return format == null ? null : format.spell(ours);
     }
 }

@@ -49,6 +49,7 @@ final class Topics {
         }
         Topic topic = open(name);
         topic.ids = ids;
+        topic.translated = false;
         topic.scoring = scoring;
         topic.publishing = false;
         neighbors.all().forEach(peer -> announce(peer, topic));
@@ -94,11 +95,7 @@ final class Topics {
             // Strangers name a seed's topics, so these links are not worth retaining.
             peer.links.values().removeIf(link -> !link.topic.isJoined());
         }
-        // Penalties stay, rewards do not: nobody can save up a good record under many identities.
-        for (Link link : peer.links.values()) {
-            link.firstDeliveries = 0;
-            link.suggested = 0;
-        }
+        peer.links.values().forEach(Link::onDisconnected);
     }
 
     /** Notes a subscription, and returns the neighbor's link if it is new and we care about the topic. */

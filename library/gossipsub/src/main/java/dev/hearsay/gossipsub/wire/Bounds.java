@@ -28,8 +28,14 @@ public final class Bounds {
     /** Queued messages, or four of the largest if that is more. Further ones are refused. */
     static final int SEND_QUEUE_BYTES = 8 << 20;
 
-    /** Queued subscriptions and control messages. Further ones are refused. */
+    /** Queued subscriptions and control messages, of which gossip may take half. Further ones are refused. */
     static final int CONTROL_QUEUE_BYTES = 2 << 20;
+
+    /** Subscriptions and control in one RPC of ours. rust-libp2p ends the stream beyond it, so more is split. */
+    static final int MAX_CONTROL_BYTES = 16 * 1_024;
+
+    /** Times in a minute that our GossipSub stream is opened again. Then the connection ends. */
+    static final int MAX_REOPENINGS = 8;
 
     /** An RPC, as in go-libp2p-pubsub, or the largest message if that is more. A larger one is skipped. */
     static final int MAX_RPC_BYTES = 1 << 20;

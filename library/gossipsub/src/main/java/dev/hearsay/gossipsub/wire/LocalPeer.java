@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.random.RandomGenerator;
+import java.util.function.LongSupplier;
 
 /** What all connections of a peer share: its keys, what it says about itself, and what it serves. Not thread-safe. */
 public final class LocalPeer {
@@ -23,7 +23,7 @@ public final class LocalPeer {
     private final HostSettings settings;
     private final List<Multiaddr> addresses;
     private final Bytes record;
-    private final RandomGenerator random;
+    private final LongSupplier random;
     private final byte[] staticKey;
     private final byte[] proof;
     private final Set<String> served = new LinkedHashSet<>();
@@ -34,7 +34,7 @@ public final class LocalPeer {
      * @param recordSeq higher than at any earlier start
      * @param random the source of keys, so a secure one outside tests
      */
-    public LocalPeer(HostSettings settings, List<Multiaddr> addresses, long recordSeq, RandomGenerator random) {
+    public LocalPeer(HostSettings settings, List<Multiaddr> addresses, long recordSeq, LongSupplier random) {
         this.settings = settings;
         this.addresses = addresses.stream().limit(Bounds.MAX_ADDRESSES).toList();
         this.random = random;
@@ -61,6 +61,10 @@ public final class LocalPeer {
 
     boolean isPaused() {
         return paused;
+    }
+
+    int servedCount() {
+        return served.size();
     }
 
     boolean serves(String protocol) {
@@ -110,7 +114,9 @@ public final class LocalPeer {
 
     byte[] randomBytes(int count) {
         byte[] bytes = new byte[count];
-        random.nextBytes(bytes);
+        for (int i = 0; i < count; i++) {
+            bytes[i] = (byte) random.getAsLong();
+        }
         return bytes;
     }
 

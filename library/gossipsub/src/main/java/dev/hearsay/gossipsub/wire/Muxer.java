@@ -214,7 +214,7 @@ abstract class Muxer {
         } catch (IOException e) {
             reset(stream, e);
         }
-        if (!stream.closed && !stream.paused && !stream.ended) {
+        if (!stream.closed && !stream.ended) {
             grant(stream);
         }
         if (!stream.out.isEmpty()) {

@@ -36,7 +36,7 @@ final class Requests {
         if (waiting.size() == Bounds.MAX_WAITING_REQUESTS) {
             return null;
         }
-        Call call = new Call(protocol, body, maxBytes, new Reply<>() {
+        Call call = new Call(protocol, body, maxBytes(protocol), new Reply<>() {
             @Override
             public void done(@Nullable Bytes answer) {
                 startWaiting();
@@ -52,6 +52,10 @@ final class Requests {
         waiting.add(call);
         startWaiting();
         return call;
+    }
+
+    private int maxBytes(String protocol) {
+        return protocol.equals(PeerQuery.PROTOCOL) ? PeerQuery.MAX_BYTES : maxBytes;
     }
 
     private void startWaiting() {
@@ -95,7 +99,7 @@ final class Requests {
 
         @Override
         public void readable(Stream request) throws IOException {
-            if (request.in.size() > maxBytes) {
+            if (request.in.size() > maxBytes(protocol)) {
                 throw session.refuse(
                         DropReason.OVERSIZED, "a request for " + protocol + " exceeds maxMessageBytes, " + maxBytes);
             }

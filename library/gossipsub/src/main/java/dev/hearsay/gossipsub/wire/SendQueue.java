@@ -5,7 +5,6 @@ import dev.hearsay.gossipsub.node.Reply;
 import dev.hearsay.gossipsub.router.Rpc;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ final class SendQueue {
     private final long maxBytes;
     private final ArrayDeque<Buffer> control = new ArrayDeque<>();
     private final Map<Key, Entry> messages = new LinkedHashMap<>();
-    private final Map<MessageId, List<Key>> keysById = new HashMap<>();
     private long controlBytes;
     private long messageBytes;
 
@@ -47,8 +45,9 @@ final class SendQueue {
     /** Returns false if the queue is full. */
     boolean offer(Rpc rpc) {
         Buffer frame = new Buffer();
-        RpcCodec.write(rpc, frame);
-        if (controlBytes + frame.size() + ENTRY_BYTES > Bounds.CONTROL_QUEUE_BYTES) {
+        ControlFrames.write(rpc, frame);
+        int room = rpc.changesState() ? Bounds.CONTROL_QUEUE_BYTES : Bounds.CONTROL_QUEUE_BYTES / 2;
+        if (controlBytes + frame.size() + ENTRY_BYTES > room) {
             return false;
         }
         controlBytes += frame.size() + ENTRY_BYTES;
@@ -68,18 +67,12 @@ final class SendQueue {
         remove(key, sent);
         messageBytes += bytes;
         messages.put(key, new Entry(message, bytes, written));
-        keysById.computeIfAbsent(id, unused -> new ArrayList<>(1)).add(key);
         return true;
     }
 
-    /** Removes a message that has not begun to go out, unless several topics have its id. Returns whether it did. */
-    boolean cancel(MessageId id) {
-        List<Key> keys = keysById.get(id);
-        if (keys == null || keys.size() > 1) {
-            return false;
-        }
-        remove(keys.get(0), sent);
-        return true;
+    /** Removes a message that has not begun to go out. Returns whether it did. */
+    boolean cancel(String topic, MessageId id) {
+        return remove(new Key(topic, id), sent);
     }
 
     /** Moves the next RPCs to the stream's empty buffer. */
@@ -119,21 +112,24 @@ final class SendQueue {
     void fail(String cause) {
         messages.values().forEach(entry -> leave(entry, leaving));
         messages.clear();
-        keysById.clear();
         control.clear();
         drained();
         takeSent().forEach(reply -> reply.failed(cause));
     }
 
-    private void remove(Key key, List<Reply<Void>> replies) {
+    /** Fails the replies of the messages that were in the buffer of a stream that has ended. The others stay queued. */
+    void failLeaving(String cause) {
+        List<Reply<Void>> lost = List.copyOf(leaving);
+        leaving.clear();
+        lost.forEach(reply -> reply.failed(cause));
+    }
+
+    private boolean remove(Key key, List<Reply<Void>> replies) {
         Entry entry = messages.remove(key);
         if (entry != null) {
-            keysById.computeIfPresent(key.id, (id, keys) -> {
-                keys.remove(key);
-                return keys.isEmpty() ? null : keys;
-            });
             leave(entry, replies);
         }
+        return entry != null;
     }
 
     private void leave(Entry entry, List<Reply<Void>> replies) {

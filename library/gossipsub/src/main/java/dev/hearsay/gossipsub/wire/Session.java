@@ -13,6 +13,7 @@ import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.router.Version;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,6 +53,14 @@ public final class Session {
     private @Nullable Stream gossipIn;
     /** Whether the peer has accepted our stream. Until then its own stays unread. */
     private boolean gossiping;
+
+    /** How often our stream has been opened again in the minute from {@link #minuteStart}. */
+    private int reopenings;
+
+    private long minuteStart;
+
+    /** How many of the application's protocols the peer has been told of. */
+    private int protocolsTold;
 
     private Identify identified = Identify.UNKNOWN;
     private int pushes;
@@ -108,8 +117,8 @@ public final class Session {
     }
 
     /** Removes a queued message. */
-    public void cancel(MessageId id) {
-        wakeIf(queue.cancel(id));
+    public void cancel(String topic, MessageId id) {
+        wakeIf(queue.cancel(topic, id));
     }
 
     /** Returns the replies of the messages that were cancelled, or that {@link Connection#output} has put out whole. */
@@ -170,7 +179,18 @@ public final class Session {
         return muxer;
     }
 
+    /** Ends the peer's GossipSub stream, as others do after a frame that they cannot read: Go resets, and Rust closes. */
+    void endInbound(boolean reset) {
+        if (gossipIn != null && reset) {
+            gossipIn.reset(new WireException("we reset the stream"));
+        } else if (gossipIn != null) {
+            gossipIn.handler = stream -> stream.in.clear();
+            gossipIn.finish();
+        }
+    }
+
     void start() {
+        protocolsTold = local.servedCount();
         call(Identify.PROTOCOL, Bytes.EMPTY, Bounds.MAX_IDENTIFY_BYTES, this::identified, this::notIdentified);
         openGossip();
     }
@@ -185,6 +205,16 @@ public final class Session {
     void tick(long now) throws IOException {
         pushes = 0;
         malformed = 0;
+        if (reopenings == 0 || now - minuteStart >= TimeUnit.MINUTES.toNanos(1)) {
+            reopenings = 0;
+            minuteStart = now;
+        }
+        if (protocolsTold != local.servedCount()) {
+            protocolsTold = local.servedCount();
+            Buffer push = new Buffer();
+            local.identify().writeTo(push, local.id(), remote);
+            call(Identify.PUSH_PROTOCOL, Bytes.adopt(push.take(push.size())), 0, nothing -> {}, cause -> {});
+        }
         muxer.tick(now);
         if (broken != null) {
             throw broken;
@@ -359,13 +389,21 @@ public final class Session {
 
     private Stream.Handler gossip(Stream stream, String protocol) {
         stream.mayIdle = true;
-        gossiping = true;
-        events.gossips(peer, VERSIONS.get(GOSSIP.indexOf(protocol)));
-        resume();
+        if (gossiping) {
+            events.reopened(peer);
+            stream.wake();
+        } else {
+            gossiping = true;
+            events.gossips(peer, VERSIONS.get(GOSSIP.indexOf(protocol)));
+            resume();
+        }
         return new Stream.Handler() {
             @Override
-            public void readable(Stream unused) {
+            public void readable(Stream unused) throws WireException {
                 stream.in.clear();
+                if (stream.ended) {
+                    throw new WireException("the peer closed the stream");
+                }
             }
 
             @Override
@@ -380,18 +418,23 @@ public final class Session {
 
             @Override
             public void closed(@Nullable IOException cause) {
-                if (cause != null) {
+                boolean byPeer = stream.ended || cause instanceof Muxer.Reset;
+                if (byPeer && !closed && ++reopenings <= Bounds.MAX_REOPENINGS) {
+                    openGossip();
+                    queue.failLeaving("the peer ended our GossipSub stream");
+                } else if (cause != null) {
                     gossipFailed(cause);
                 }
             }
         };
     }
 
-    /** A peer without GossipSub stays, for requests. Any other failure has lost RPCs, so only a new start helps. */
+    /** A peer that never had GossipSub stays, for requests. After any other failure only a new connection helps. */
     private void gossipFailed(IOException cause) {
+        boolean unsupported = !gossiping && cause instanceof Multistream.Refused;
         gossipOut = null;
         gossiping = false;
-        if (!(cause instanceof Multistream.Refused)) {
+        if (!unsupported) {
             broken = new WireException("our GossipSub stream ended: " + describe(cause));
         } else if (gossipIn != null) {
             gossipIn.reset(cause);

@@ -104,9 +104,11 @@ final class Yamux extends Muxer {
 
     @Override
     void grant(Stream stream) {
-        if (stream.receiveWindow < Bounds.STREAM_WINDOW_BYTES / 2) {
-            write(control, WINDOW_UPDATE, 0, stream.id, Bounds.STREAM_WINDOW_BYTES - stream.receiveWindow);
-            stream.receiveWindow = Bounds.STREAM_WINDOW_BYTES;
+        // A slow reader grants in small steps, so that the sender can tell it from one that is stuck.
+        long free = Bounds.STREAM_WINDOW_BYTES - stream.receiveWindow - (stream.paused ? stream.in.size() : 0);
+        if (free > Bounds.STREAM_WINDOW_BYTES / (stream.paused ? 16 : 2)) {
+            write(control, WINDOW_UPDATE, 0, stream.id, free);
+            stream.receiveWindow += free;
         }
     }
 

@@ -13,6 +13,7 @@ import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerException;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.node.AddressLimits;
 import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.router.Rpc;
 import dev.hearsay.gossipsub.wire.Recorder;
@@ -46,7 +47,9 @@ class NettyHostTest {
         Side(Identity identity, Multiaddr listen) {
             this.identity = identity;
             host = NettyHost.open(
-                    new HostSettings(identity, List.of(listen), List.of(), false, 1 << 20, 10, "test"), 2 << 20);
+                    new HostSettings(
+                            identity, List.of(listen), List.of(), false, 1 << 20, 10, AddressLimits.DEFAULTS, "test"),
+                    2 << 20);
             open.add(host::close);
             host.start(this);
         }
@@ -206,14 +209,14 @@ class NettyHostTest {
         Side a = new Side();
         Outcome<Integer> accepted = a.ask(reply -> {
             Channels channels = a.host.channels();
-            for (int i = 0; i < Channels.MAX_PER_NETWORK + 2; i++) {
+            for (int i = 0; i < AddressLimits.DEFAULTS.maxConnections() + 2; i++) {
                 channels.accept(new NioSocketChannel(), Multiaddr.parse("/ip6/2001:db8::" + i + "/tcp/1"));
             }
             channels.accept(new NioSocketChannel(), Multiaddr.parse("/ip6/2001:db8:0:1::/tcp/1"));
             reply.done(channels.all().size());
         });
 
-        assertEquals(String.valueOf(Channels.MAX_PER_NETWORK + 1), accepted.join());
+        assertEquals(String.valueOf(AddressLimits.DEFAULTS.maxConnections() + 1), accepted.join());
         assertEquals(Collections.nCopies(2, DropReason.CONNECTION_LIMIT), a.drops);
     }
 

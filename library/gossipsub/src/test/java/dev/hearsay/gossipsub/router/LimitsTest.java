@@ -76,7 +76,8 @@ class LimitsTest {
 
     @Test
     void aNeighborDeclinesAThousandMessagesInAHeartbeat() {
-        run("connect a");
+        run("join tx", "connect a on tx");
+        IntStream.range(0, 1001).forEach(i -> run("publish tx m" + i));
         assertEquals(
                 1000, script.run("a: idontwant " + numbered("m", 1001, " ")).size());
         assertDropped(1, DropReason.IDONTWANT_LIMIT);

@@ -235,7 +235,7 @@ final class Script implements RouterOutbox {
     }
 
     @Override
-    public void cancel(PeerId to, MessageId id) {
+    public void cancel(PeerId to, String topic, MessageId id) {
         write(to, "cancel a queued " + id.bytes());
     }
 

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -112,8 +113,8 @@ class ConnectionTest {
         }
         a.sendTo(b);
         a.session.send(GRAFT);
-        a.session.cancel(id(0));
-        a.session.cancel(id(1));
+        a.session.cancel("t", id(0));
+        a.session.cancel("t", id(1));
         assertEquals(1, a.session.takeSent().size(), "the first has begun, and is not out yet");
         settle();
 
@@ -338,8 +339,78 @@ class ConnectionTest {
     @Test
     void aSecondGossipStreamReplacesTheFirst() throws IOException {
         connect(false);
+        Stream first = a.session.muxer().find(3, true);
         new Call(Version.V1_1.protocol(), Bytes.EMPTY, 0, new Outcome<>()).start(a.session.muxer());
+        settle();
+
+        assertTrue(first.closed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "false, true", "true, false", "true, true"})
+    void streamThatThePeerEndsIsReopenedWithItsQueue(boolean mplex, boolean reset) throws IOException {
+        connect(mplex);
+        b.session.endInbound(reset);
+        b.sendTo(a);
+        a.session.send(id(1), message(1), null);
+        settle();
+
+        assertEquals(List.of(Rpc.of(message(1))), b.rpcs);
+        assertEquals(1, Collections.frequency(a.log, "reopened"));
+    }
+
+    @Test
+    void peerThatKeepsEndingOurStreamIsGivenUp() throws IOException {
+        connect(false);
+        for (int minute = 0; minute < 2; minute++) {
+            pass(60);
+            for (int i = 0; i < Bounds.MAX_REOPENINGS; i++) {
+                b.session.endInbound(true);
+                settle();
+            }
+        }
+        b.session.endInbound(true);
+
         assertFails("our GossipSub stream ended: the peer reset the stream", this::settle);
+    }
+
+    @Test
+    void largeControlArrivesWholeInFramesThatRustAccepts() throws IOException {
+        connect(false);
+        List<MessageId> ids =
+                IntStream.range(0, 5_000).mapToObj(i -> id(1_000_000 + i)).toList();
+        List<String> topics =
+                IntStream.range(0, 1_000).mapToObj(i -> "ä".repeat(100) + i).toList();
+        List<Rpc.PeerInfo> peers = Collections.nCopies(16, new Rpc.PeerInfo(a.local.id(), Bytes.of(new byte[4_096])));
+        a.session.send(new Rpc(
+                topics.stream().map(topic -> new Rpc.Subscription(topic, true)).toList(),
+                List.of(),
+                List.of(new Rpc.IHave("t", ids)),
+                ids,
+                topics,
+                List.of(new Rpc.Prune("t", peers, 60)),
+                ids));
+        settle();
+
+        for (Rpc rpc : b.rpcs) {
+            Buffer frame = new Buffer();
+            RpcCodec.write(rpc, frame);
+            assertTrue(frame.readVarint() <= 16_384);
+        }
+        assertEquals(
+                topics,
+                received(Rpc::subscriptions).stream()
+                        .map(Rpc.Subscription::topic)
+                        .toList());
+        assertEquals(topics, received(Rpc::graft));
+        assertEquals(
+                ids,
+                received(Rpc::ihave).stream()
+                        .flatMap(each -> each.ids().stream())
+                        .toList());
+        assertEquals(ids, received(Rpc::iwant));
+        assertEquals(ids, received(Rpc::idontwant));
+        assertEquals(List.of(new Rpc.Prune("t", peers.subList(0, 3), 60)), received(Rpc::prune));
     }
 
     @ParameterizedTest
@@ -413,5 +484,9 @@ class ConnectionTest {
     private static void assertFails(String cause, Executable action) {
         String message = assertThrows(WireException.class, action).getMessage();
         assertTrue(message.contains(cause), message);
+    }
+
+    private <T> List<T> received(Function<Rpc, List<T>> part) {
+        return b.rpcs.stream().flatMap(rpc -> part.apply(rpc).stream()).toList();
     }
 }

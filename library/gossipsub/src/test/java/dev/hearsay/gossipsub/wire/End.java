@@ -3,6 +3,7 @@ package dev.hearsay.gossipsub.wire;
 import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.node.AddressLimits;
 import dev.hearsay.gossipsub.node.HostSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,8 +32,15 @@ final class End extends Recorder implements Connection.Listener {
         byte[] seed = new byte[32];
         Arrays.fill(seed, (byte) number);
         HostSettings settings = new HostSettings(
-                Identity.fromSeed(seed), List.of(), List.of(), mplex, MAX_MESSAGE_BYTES, 10, "a\n" + number);
-        return new LocalPeer(settings, List.of(ADDRESS), 1, new Random(number));
+                Identity.fromSeed(seed),
+                List.of(),
+                List.of(),
+                mplex,
+                MAX_MESSAGE_BYTES,
+                10,
+                AddressLimits.DEFAULTS,
+                "a\n" + number);
+        return new LocalPeer(settings, List.of(ADDRESS), 1, new Random(number)::nextLong);
     }
 
     /** Carries bytes both ways until neither end has any. */

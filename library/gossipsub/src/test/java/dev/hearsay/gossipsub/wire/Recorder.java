@@ -62,6 +62,11 @@ public class Recorder implements Host.Events {
     }
 
     @Override
+    public void reopened(PeerId peer) {
+        log.add("reopened");
+    }
+
+    @Override
     public void received(PeerId peer, Rpc rpc) {
         rpcs.add(rpc);
     }

@@ -1,7 +1,6 @@
 package dev.hearsay.gossipsub.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Bytes;
@@ -22,7 +21,8 @@ class SendQueueTest {
             assertTrue(queue.offer(id, message, null));
             RpcCodec.write(message, expected);
         }
-        assertFalse(queue.cancel(id), "the id does not say which message the neighbor has");
+        assertTrue(queue.offer(id, new Rpc.Message("c", payload, null, null, null, null), null));
+        assertTrue(queue.cancel("c", id));
 
         Buffer out = new Buffer();
         queue.fill(out);

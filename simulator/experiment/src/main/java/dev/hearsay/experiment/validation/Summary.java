@@ -3,6 +3,7 @@ package dev.hearsay.experiment.validation;
 import dev.hearsay.gossipsub.sim.Attack;
 import dev.hearsay.gossipsub.sim.Defense;
 import dev.hearsay.gossipsub.sim.Strategy;
+import dev.hearsay.gossipsub.trial.OpenAttackRun;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -31,8 +32,10 @@ final class Summary {
             * Lifeguard: we run a subset of the paper's anomalies, in which long blocks weigh more. The full output shows larger
               differences for single components.
             * Phi accrual: the paper assumes a known mean and deviation. A short window estimates them poorly.
-            * Vyzovitis: the published losses are second-hand, from a network ten times as large. Here only GossipSub 1.0 loses
-              messages. With 1.1's other defenses, scoring prevents no loss and little delay; it takes the meshes back from the Sybils.
+            * Vyzovitis: the published losses are second-hand, from a network ten times as large. With ten honest neighbors
+              for each peer, only GossipSub 1.0 loses messages, and scoring takes the meshes back from the Sybils.
+              *With scoring* sets `expectPerSecond`, which is off by default. *Defaults, through a seed* assumes neither
+              that setting nor honest neighbors: four in five peers that the seed offers are Sybils.
             """;
 
     private static final List<Line> LINES = List.of(
@@ -85,6 +88,13 @@ final class Summary {
             attack(Attack.COVERT_FLASH, Defense.SCORED, "% lost"),
             attack(Attack.COVERT_FLASH, Defense.UNSCORED, "p99 ms"),
             attack(Attack.COVERT_FLASH, Defense.SCORED, "p99 ms"),
+            openAttack(Attack.ECLIPSE, "% lost"),
+            openAttack(Attack.ECLIPSE, "p99 ms"),
+            openAttack(Attack.COLD_BOOT, "% lost"),
+            openAttack(Attack.COLD_BOOT, "p99 ms"),
+            openAttack(Attack.COLD_BOOT, "Sybils, % of mesh"),
+            openAttack(Attack.COVERT_FLASH, "% lost"),
+            openAttack(Attack.COVERT_FLASH, "p99 ms"),
             spread(Strategy.FLOOD, "copies"),
             spread(Strategy.ANNOUNCE, "copies"),
             spread(Strategy.MESH, "copies"),
@@ -124,10 +134,20 @@ final class Summary {
     }
 
     private static Line attack(Attack attack, Defense defense, String figure) {
+        return attack("Vyzovitis 2020", attack, defense.label(), figure);
+    }
+
+    private static Line attack(String paper, Attack attack, String defense, String figure) {
         String name = attack.scenario().replace("gossipsub-", "").replace('-', ' ');
-        String label = name + ", " + defense.label() + ": " + figure;
         return new Line(
-                "gossipsub-attacks", "Vyzovitis 2020", label, cell(0, figure, attack.scenario(), defense.label()));
+                "gossipsub-attacks",
+                paper,
+                name + ", " + defense + ": " + figure,
+                cell(0, figure, attack.scenario(), defense));
+    }
+
+    private static Line openAttack(Attack attack, String figure) {
+        return attack("", attack, OpenAttackRun.LABEL, figure);
     }
 
     private static Line spread(Strategy strategy, String figure) {

@@ -12,9 +12,9 @@ public enum Attack {
     /** Sybils earn good scores, and then all stop forwarding at once. */
     COVERT_FLASH("gossipsub-covert-flash", "Sybils earn good scores, then all stop forwarding at once.", 10, 0, 120);
 
-    final int linksPerSybil;
-    final int connectSecond;
-    final int attackSecond;
+    public final int linksPerSybil;
+    public final int connectSecond;
+    public final int attackSecond;
 
     private final String scenario;
     private final String about;

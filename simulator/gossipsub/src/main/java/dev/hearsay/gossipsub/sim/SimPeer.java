@@ -190,7 +190,7 @@ public final class SimPeer {
         }
 
         @Override
-        public void cancel(PeerId to, MessageId messageId) {
+        public void cancel(PeerId to, String topic, MessageId messageId) {
             channel(to).cancel(messageId);
         }
 

@@ -9,6 +9,7 @@ import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.node.AddressLimits;
 import dev.hearsay.gossipsub.node.Host;
 import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.node.Reply;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class Liar {
     private static final long LIE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_REMEMBERED = 10_000;
+    private static final int MAX_MESSAGE_BYTES = 1 << 30;
 
     private final VirtualNetwork network;
     private final Identity identity;
@@ -40,6 +42,7 @@ public final class Liar {
     private final Set<String> relayed = new HashSet<>();
     private final Set<Rpc.Message> remembered = new LinkedHashSet<>();
     private long sequence;
+    private long copies;
 
     Liar(VirtualNetwork network, List<Peer> targets) {
         if (targets.stream().anyMatch(target -> target.addresses().isEmpty())) {
@@ -49,7 +52,16 @@ public final class Liar {
         identity = network.newIdentity();
         host = new VirtualHost(
                 network,
-                new HostSettings(identity, List.of(), List.of(), false, Integer.MAX_VALUE, Integer.MAX_VALUE, "liar"));
+                new HostSettings(
+                        identity,
+                        List.of(),
+                        List.of(),
+                        false,
+                        MAX_MESSAGE_BYTES,
+                        Integer.MAX_VALUE,
+                        AddressLimits.DEFAULTS,
+                        "liar"),
+                null);
         host.start(new Ears());
         for (Peer target : targets) {
             host.dial(target.addresses().get(0), new Reply<>() {
@@ -82,13 +94,13 @@ public final class Liar {
 
     /** Sends one message with this data, which no validator has seen. */
     public Liar publish(String topic, byte[] data) {
-        return send(Rpc.of(message(topic, data)));
+        return send(message(topic, data));
     }
 
     /** Sends one message in another peer's name, and so with a wrong signature. */
     public Liar impersonate(String topic, PeerId author, byte[] data) {
         Rpc.Message own = Signatures.sign(identity, topic, Bytes.of(data), ++sequence);
-        return send(Rpc.of(new Rpc.Message(topic, own.data(), author.bytes(), own.seqno(), own.signature(), null)));
+        return send(new Rpc.Message(topic, own.data(), author.bytes(), own.seqno(), own.signature(), null));
     }
 
     /**
@@ -126,6 +138,13 @@ public final class Liar {
 
     Liar send(Rpc rpc) {
         victims.forEach(victim -> host.send(victim, rpc));
+        return this;
+    }
+
+    private Liar send(Rpc.Message message) {
+        // A send queue merges copies with equal ids, and a liar may repeat itself.
+        MessageId id = MessageId.of(Bytes.of(Long.toString(++copies)));
+        victims.forEach(victim -> host.send(victim, id, message, null));
         return this;
     }
 
@@ -169,7 +188,7 @@ public final class Liar {
         public void received(PeerId peer, Rpc rpc) {
             for (Rpc.Message message : rpc.messages()) {
                 if (relayed.contains(message.topic()) && remembered.add(message)) {
-                    send(Rpc.of(message));
+                    send(message);
                 }
                 if (remembered.size() > MAX_REMEMBERED) {
                     remembered.remove(remembered.iterator().next());

@@ -6,13 +6,14 @@ import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.node.NodeBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 
 /**
- * A network of real peers in virtual time: the code of production, signatures included, without sockets or threads.
- * Equal seeds give equal runs.
+ * A network of real peers in virtual time: the code of production, with signatures, streams, send queues, limits and
+ * discovery, but without sockets, encryption or threads. Equal seeds give equal runs.
  *
  * <pre>{@code
  * SimulatedPeers network = SimulatedPeers.withSeed(17);
@@ -23,8 +24,8 @@ import java.util.function.BooleanSupplier;
  * }</pre>
  *
  * <p>Time passes only in {@link #run} and {@code await}. Validators, listeners and handlers run on the caller's thread,
- * and must not block. Each peer has a machine of its own, each pair a latency of 10 to 50 ms, and bandwidth has no
- * limit. Not thread-safe.
+ * and must not block. Each peer has a machine of its own, each pair a latency of 10 to 50 ms, and only flow control
+ * limits bandwidth. Not thread-safe.
  */
 public final class SimulatedPeers {
     final VirtualNetwork network;
@@ -43,7 +44,23 @@ public final class SimulatedPeers {
 
     /** Returns what {@link Peer#builder()} returns, for a peer of this network. */
     public Peer.Builder peer() {
-        return new NodeBuilder(settings -> new VirtualHost(network, settings), network::newIdentity);
+        return new NodeBuilder(settings -> new VirtualHost(network, settings, null), network::newIdentity);
+    }
+
+    /**
+     * Returns a builder for a peer whose machine has this IP address. Several peers can share one, on different ports.
+     *
+     * @throws IllegalArgumentException if the text is not an IP address
+     */
+    public Peer.Builder peerAt(String ip) {
+        String checked = VirtualNetwork.address(ip, 0).host();
+        return new NodeBuilder(settings -> new VirtualHost(network, settings, checked), network::newIdentity);
+    }
+
+    /** Sets the DNS records of a name: IP addresses, or texts such as {@code dnsaddr=/ip4/10.0.0.1/tcp/4001}. */
+    public SimulatedPeers dns(String name, String... records) {
+        network.names.put(name.toLowerCase(Locale.ROOT), List.of(records));
+        return this;
     }
 
     /**

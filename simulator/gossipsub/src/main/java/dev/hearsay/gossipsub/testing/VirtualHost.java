@@ -12,24 +12,23 @@ import dev.hearsay.gossipsub.node.Host;
 import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.node.Reply;
 import dev.hearsay.gossipsub.router.Rpc;
-import dev.hearsay.gossipsub.router.Version;
-import dev.hearsay.gossipsub.wire.PeerRecord;
-import dev.hearsay.gossipsub.wire.RpcCodec;
+import dev.hearsay.gossipsub.wire.Call;
+import dev.hearsay.gossipsub.wire.LocalPeer;
+import dev.hearsay.gossipsub.wire.PlainConnection;
+import dev.hearsay.gossipsub.wire.Session;
 import dev.hearsay.sim.cluster.VirtualFuture;
-import java.util.ArrayDeque;
+import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The driver of one peer in virtual time. RPCs cross as values, after the latency of their link. */
+/** The driver of one peer in virtual time. It runs the sessions that sockets run, and delays their bytes. */
 final class VirtualHost implements Host {
     /** The virtual clock starts on 1 January 2030. */
     private static final long EPOCH_NANOS = TimeUnit.SECONDS.toNanos(1_893_456_000L);
@@ -38,6 +37,7 @@ final class VirtualHost implements Host {
     private static final long WORKER_DELAY_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
     private static final int FIRST_FREE_PORT = 32_768;
+    private static final String UNKNOWN_NAME = "the name is unknown";
 
     final PeerId id;
     private final VirtualNetwork network;
@@ -45,25 +45,22 @@ final class VirtualHost implements Host {
     private final int machine;
     private final Multiaddr ownAddress;
     private final List<Multiaddr> bound = new ArrayList<>();
-    private final Bytes record;
+    private final LocalPeer local;
     private final Map<PeerId, End> connections = new LinkedHashMap<>();
-    private final List<String> protocols =
-            new ArrayList<>(List.of("/ipfs/id/1.0.0", "/ipfs/ping/1.0.0", Version.V1_2.protocol()));
-    private final ArrayDeque<Runnable> unread = new ArrayDeque<>();
     private @Nullable Events events;
-    private boolean paused;
     private boolean closed;
 
-    VirtualHost(VirtualNetwork network, HostSettings settings) {
+    /** Without an IP address, the host gets one of its own. */
+    VirtualHost(VirtualNetwork network, HostSettings settings, @Nullable String sharedIp) {
         this.network = network;
         this.settings = settings;
         id = settings.identity().peerId();
         machine = network.newMachine();
         String ip = "10." + (machine >> 16) + "." + (machine >> 8 & 0xFF) + "." + (machine & 0xFF);
-        ownAddress = Multiaddr.parse("/ip4/" + ip + "/tcp/" + FIRST_FREE_PORT);
+        ownAddress = VirtualNetwork.address(sharedIp == null ? ip : sharedIp, FIRST_FREE_PORT);
         settings.listen().forEach(this::bind);
         bound.forEach(address -> network.listeners.put(address, this));
-        record = new PeerRecord(id, epochNanos(), addresses()).seal(settings.identity());
+        local = new LocalPeer(settings, addresses(), epochNanos(), network.random::nextLong);
     }
 
     private void bind(Multiaddr wanted) {
@@ -86,6 +83,17 @@ final class VirtualHost implements Host {
     @Override
     public void start(Events events) {
         this.events = events;
+        tick();
+    }
+
+    private void tick() {
+        schedule(TimeUnit.SECONDS.toNanos(1), this::tick);
+        List.copyOf(connections.values()).forEach(End::tick);
+    }
+
+    /** Resets or closes each neighbor's GossipSub stream, and keeps the connections. */
+    void endStreams(boolean reset) {
+        connections.values().forEach(end -> end.connection.endInbound(reset));
     }
 
     @Override
@@ -139,16 +147,18 @@ final class VirtualHost implements Host {
 
     @Override
     public void dial(Multiaddr address, Reply<PeerId> reply) {
-        Multiaddr place = address.host().equals("localhost")
-                ? Multiaddr.parse("/ip4/127.0.0.1/tcp/" + address.port())
-                : address.withoutPeerId();
+        List<Multiaddr> places = network.resolve(address);
+        Multiaddr place = places.stream()
+                .filter(network.listeners::containsKey)
+                .findFirst()
+                .orElse(address);
         VirtualHost other = network.listeners.get(place);
-        schedule(3 * network.latency(machine, other == null ? 0 : other.machine), () -> {
+        schedule(2 * network.latency(machine, other == null ? 0 : other.machine), () -> {
             PeerId wanted = address.peerId().orElse(null);
             if (wanted != null && isOpen(wanted)) {
                 reply.done(wanted);
             } else if (other == null || other.closed) {
-                reply.failed(place.isName() ? "the name is unknown" : "connection refused");
+                reply.failed(places.isEmpty() ? UNKNOWN_NAME : "connection refused");
             } else if (wanted != null && !wanted.equals(other.id)) {
                 reply.failed("the peer there is " + other.id + ", not " + wanted);
             } else if (other.id.equals(id)) {
@@ -161,34 +171,51 @@ final class VirtualHost implements Host {
         });
     }
 
-    private boolean isOpen(PeerId peer) {
-        return open(peer) != null;
+    @Override
+    public void resolve(Multiaddr name, Reply<List<Multiaddr>> reply) {
+        answer(network.resolve(name), reply);
     }
 
-    private @Nullable End open(PeerId peer) {
-        End end = connections.get(peer);
-        return end == null || end.closing ? null : end;
+    @Override
+    public void lookUpText(String name, Reply<List<String>> reply) {
+        answer(network.names.getOrDefault(name, List.of()), reply);
+    }
+
+    private <T> void answer(List<T> records, Reply<List<T>> reply) {
+        schedule(
+                network.latency(machine, 0),
+                records.isEmpty() ? () -> reply.failed(UNKNOWN_NAME) : () -> reply.done(records));
+    }
+
+    private boolean isOpen(PeerId peer) {
+        return connections.containsKey(peer);
     }
 
     private boolean connect(VirtualHost other, Multiaddr place) {
         endStale(other.id);
         other.endStale(id);
-        // As on sockets, a fifth of the connections is kept for dialing.
-        int most = other.settings.maxConnections();
-        long inbound =
-                other.connections.values().stream().filter(end -> !end.outbound).count();
-        if (connections.size() >= settings.maxConnections()
-                || other.connections.size() >= most
-                || inbound >= most - most / 5) {
+        Multiaddr source = place.isLoopback() ? place.withPort(FIRST_FREE_PORT) : ownAddress;
+        if (connections.size() >= settings.maxConnections() || !other.admits(source)) {
             return false;
         }
-        End near = new End(other, true);
-        End far = other.new End(this, false);
+        End near = new End(other, place, true);
+        End far = other.new End(this, source, false);
         near.far = far;
         far.far = near;
-        near.begin(place);
-        far.begin(place.isLoopback() ? place.withPort(FIRST_FREE_PORT) : ownAddress);
+        near.begin();
+        far.begin();
         return true;
+    }
+
+    private boolean admits(Multiaddr source) {
+        List<End> inbound =
+                connections.values().stream().filter(end -> !end.outbound).toList();
+        boolean admitted = settings.hasInboundRoom(connections.size(), inbound.size())
+                && !settings.perAddress().isCrowded(source, inbound.stream().map(end -> end.remote.network()));
+        if (!admitted) {
+            events().dropped(null, DropReason.CONNECTION_LIMIT);
+        }
+        return admitted;
     }
 
     /** Ends a connection of which the other side has let go, before news of that has arrived. */
@@ -201,78 +228,67 @@ final class VirtualHost implements Host {
 
     @Override
     public void disconnect(PeerId peer, String reason) {
-        End end = open(peer);
+        End end = connections.get(peer);
         if (end != null) {
-            end.hangUp();
-            execute(() -> end.end(reason));
+            execute(() -> end.abort(reason));
         }
     }
 
     @Override
     public boolean send(PeerId peer, Rpc rpc) {
-        End end = open(peer);
-        if (end != null) {
-            end.transmit(far -> far.receive(rpc));
-        }
-        return end != null;
+        End end = connections.get(peer);
+        return end != null && end.session.send(rpc);
     }
 
     @Override
     public boolean send(PeerId peer, MessageId id, Rpc.Message message, @Nullable Reply<Void> written) {
-        boolean taken = send(peer, Rpc.of(message));
-        if (taken && written != null) {
-            execute(() -> written.done(null));
-        }
-        return taken;
+        End end = connections.get(peer);
+        return end != null && end.session.send(id, message, written);
     }
 
     @Override
-    public void cancel(PeerId peer, MessageId id) {
-        // Bandwidth has no limit, so no message waits.
+    public void cancel(PeerId peer, String topic, MessageId id) {
+        End end = connections.get(peer);
+        if (end != null) {
+            end.session.cancel(topic, id);
+        }
     }
 
     @Override
     public void serve(String protocol) {
-        protocols.add(protocol);
+        local.serve(protocol);
     }
 
     @Override
     public void request(PeerId peer, String protocol, Bytes body, long timeoutNanos, Reply<Bytes> reply) {
-        End end = await(peer, reply);
-        if (end != null) {
-            schedule(timeoutNanos, () -> end.settle(reply, () -> reply.failed("no answer came in time")));
-            end.transmit(far -> far.answer(protocol, body, reply));
+        End end = connections.get(peer);
+        Call call = end == null ? null : end.session.request(protocol, body, reply);
+        if (call == null) {
+            execute(() -> reply.failed(end == null ? "it is not connected" : "too many requests wait for that peer"));
+        } else {
+            schedule(timeoutNanos, () -> call.fail("no answer came in time"));
         }
     }
 
     @Override
     public void ping(PeerId peer, Reply<Long> reply) {
-        End end = await(peer, reply);
-        if (end != null) {
-            end.transmit(far -> far.transmit(near -> near.settle(reply, () -> reply.done(2 * near.latency))));
-        }
-    }
-
-    /** Notes that a reply depends on a connection, and returns that. Without one, fails the reply and returns null. */
-    private @Nullable End await(PeerId peer, Reply<?> reply) {
-        End end = open(peer);
+        End end = connections.get(peer);
         if (end == null) {
             execute(() -> reply.failed("it is not connected"));
         } else {
-            end.awaited.add(reply);
+            end.session.ping(Reply.of(echo -> reply.done(2 * end.latency), reply::failed));
         }
-        return end;
     }
 
     @Override
     public void pauseReading(boolean paused) {
-        this.paused = paused;
-        execute(this::read);
-    }
-
-    private void read() {
-        while (!paused && !unread.isEmpty()) {
-            unread.remove().run();
+        local.pause(paused);
+        if (!paused) {
+            execute(() -> {
+                List<End> ends = new ArrayList<>(connections.values());
+                Collections.rotate(ends, network.random.below(ends.size() + 1));
+                ends.forEach(end -> end.session.resume());
+            });
         }
     }
 
@@ -293,93 +309,79 @@ final class VirtualHost implements Host {
         final VirtualHost other;
         final boolean outbound;
         final long latency;
-        final Set<Reply<?>> awaited = new LinkedHashSet<>();
+        final Multiaddr remote;
+        final PlainConnection connection;
+        final Session session;
         End far = this;
-        boolean closing;
+        private boolean flushing;
 
-        End(VirtualHost other, boolean outbound) {
+        End(VirtualHost other, Multiaddr remote, boolean outbound) {
             this.other = other;
+            this.remote = remote;
             this.outbound = outbound;
             latency = network.latency(machine, other.machine);
+            connection = new PlainConnection(local, other.id, remote, outbound, this::flushSoon, events());
+            session = connection.session();
         }
 
-        void begin(Multiaddr remote) {
+        void begin() {
             connections.put(other.id, this);
+            connection.start();
             events().connected(other.id, remote, outbound);
-            whileOpen(latency, () -> events().gossips(other.id, Version.V1_2));
-            // Identify has a stream of its own, so it may come before or after the first RPC.
-            whileOpen(
-                    latency + network.random.delayBelow(2 * latency),
-                    () -> events().identified(
-                                    other.id,
-                                    other.settings.agent(),
-                                    other.protocols,
-                                    other.addresses(),
-                                    other.record));
         }
 
-        void transmit(Consumer<End> arrival) {
-            far.whileOpen(latency, () -> arrival.accept(far));
-        }
-
-        void receive(Rpc rpc) {
-            if (rpc.messages().stream().anyMatch(message -> RpcCodec.size(message) > settings.maxMessageBytes())) {
-                events().dropped(other.id, DropReason.OVERSIZED);
-                return;
-            }
-            unread.add(() -> {
-                if (connections.get(other.id) == this) {
-                    events().received(other.id, rpc);
-                }
-            });
-            read();
-        }
-
-        void answer(String protocol, Bytes body, Reply<Bytes> asker) {
-            Reply<Bytes> answer = new Reply<>() {
-                @Override
-                public void done(@Nullable Bytes response) {
-                    if (requireNonNull(response).length() > other.settings.maxMessageBytes()) {
-                        refuse(asker, "the answer is too large");
-                    } else {
-                        transmit(near -> near.settle(asker, () -> asker.done(response)));
-                    }
-                }
-
-                @Override
-                public void failed(String cause) {
-                    refuse(asker, "the peer refused the request");
-                }
-            };
-            if (!protocols.contains(protocol)) {
-                refuse(asker, "the peer does not support " + protocol);
-            } else if (body.length() > settings.maxMessageBytes()) {
-                answer.failed("too large");
-            } else {
-                events().requested(other.id, protocol, body, answer);
+        void tick() {
+            try {
+                connection.tick(now());
+            } catch (IOException e) {
+                abort(String.valueOf(e.getMessage()));
             }
         }
 
-        private void refuse(Reply<Bytes> asker, String cause) {
-            transmit(near -> near.settle(asker, () -> asker.failed(cause)));
-        }
-
-        void settle(Reply<?> reply, Runnable outcome) {
-            if (awaited.remove(reply)) {
-                outcome.run();
+        void abort(String cause) {
+            if (connections.get(other.id) == this) {
+                hangUp();
+                end(cause);
             }
         }
 
-        /** Tells the other side, after all that has been sent. */
+        /** Tells the other side, after all that its windows have room for. */
         void hangUp() {
-            closing = true;
-            transmit(end -> end.end("the peer closed the connection"));
+            flush();
+            far.whileOpen(latency, () -> {
+                far.session.readRest();
+                far.end("the peer closed the connection");
+            });
         }
 
         void end(String cause) {
             if (connections.remove(other.id, this)) {
-                List.copyOf(awaited).forEach(reply -> settle(reply, () -> reply.failed(cause)));
+                connection.close(cause);
                 events().disconnected(other.id, cause);
+            }
+        }
+
+        private void flushSoon() {
+            if (!flushing) {
+                flushing = true;
+                whileOpen(0, this::flush);
+            }
+        }
+
+        private void flush() {
+            flushing = false;
+            byte[] bytes = connection.output();
+            if (bytes.length > 0) {
+                far.whileOpen(latency, () -> far.receive(bytes));
+            }
+            session.takeSent().forEach(reply -> reply.done(null));
+        }
+
+        private void receive(byte[] bytes) {
+            try {
+                connection.receive(bytes);
+            } catch (IOException e) {
+                abort(String.valueOf(e.getMessage()));
             }
         }
 

@@ -1,10 +1,12 @@
 package dev.hearsay.gossipsub.testing;
 
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.IpText;
 import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.sim.Timeline;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -19,12 +21,33 @@ final class VirtualNetwork extends Timeline {
     final Prng random;
     final Map<Multiaddr, VirtualHost> listeners = new HashMap<>();
 
+    /** The DNS records of each name: IP addresses, and texts. */
+    final Map<String, List<String>> names = new HashMap<>();
+
     private final long seed;
     private int machines;
 
     VirtualNetwork(long seed) {
         this.seed = seed;
         random = new Prng(seed);
+        names.put("localhost", List.of("127.0.0.1"));
+    }
+
+    /** Returns the address with this IP address and port. */
+    static Multiaddr address(String ip, int port) {
+        return Multiaddr.parse((ip.contains(":") ? "/ip6/" : "/ip4/") + ip + "/tcp/" + port);
+    }
+
+    /** Returns the IP addresses that an address stands for, without a peer id. */
+    List<Multiaddr> resolve(Multiaddr address) {
+        if (!address.isName()) {
+            return List.of(address.withoutPeerId());
+        }
+        return names.getOrDefault(address.host(), List.of()).stream()
+                .filter(record -> IpText.parse(record) != null)
+                .filter(ip -> !address.toString().startsWith(ip.contains(":") ? "/dns4/" : "/dns6/"))
+                .map(ip -> address(ip, address.port()))
+                .toList();
     }
 
     int newMachine() {

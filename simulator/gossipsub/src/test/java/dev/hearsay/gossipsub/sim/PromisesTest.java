@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.gossipsub.Scoring;
 import dev.hearsay.gossipsub.router.Footprint;
 import dev.hearsay.gossipsub.router.RouterConfig;
+import dev.hearsay.gossipsub.trial.OpenAttackRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -89,6 +90,13 @@ class PromisesTest {
         assertEquals(0, run.deliveries().lost());
         assertEquals(0, run.honestGraylisted());
         assertTrue(run.sybilShare() < 0.25, run::toString);
+    }
+
+    @Test
+    void coldBootThroughASeedLosesLessThanOnePercentAtTheDefaults() {
+        OpenAttackRun run = OpenAttackRun.of(Attack.COLD_BOOT, 25, 20, 1);
+
+        assertTrue(run.lostPercent() < 1, run::toString);
     }
 
     @Test

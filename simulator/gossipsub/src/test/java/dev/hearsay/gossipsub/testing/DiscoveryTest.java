@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.gossipsub.Identity;
+import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
 import dev.hearsay.gossipsub.PeerMessage;
@@ -14,6 +15,7 @@ import dev.hearsay.gossipsub.PeerTopic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -169,5 +171,83 @@ class DiscoveryTest {
         network.await(() -> heard.stream().allMatch(each -> each.size() == 1), Duration.ofSeconds(5));
         peers.forEach(peer ->
                 assertTrue(peer.peers().stream().filter(each -> each.outbound()).count() <= 16));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.7.7.7, ",
+        "127.0.0.1, dropped_address_not_allowed",
+        "44.0.0.1, dropped_address_not_allowed",
+        "none, dropped_name_not_resolved"
+    })
+    void announcedNameIsDialedIfItsAddressIsAllowed(String record, String drop) {
+        network.dns("alice.example", record);
+        Peer seed = network.peer().listen(ANY).actAsSeed().start();
+        subscribe(network.peerAt("10.7.7.7")
+                .listen(ANY)
+                .announce("/dns4/alice.example/tcp/4001")
+                .seed(address(seed))
+                .start()
+                .topic("t")
+                .join());
+        Peer bob = network.peer().seed(address(seed)).start();
+        subscribe(bob.topic("t").join());
+        network.run(Duration.ofSeconds(5));
+
+        assertEquals(drop == null ? 2 : 1, bob.peers().size());
+        assertEquals(drop == null ? 2 : 1, bob.stats().get("dials"));
+        assertTrue(drop == null || bob.stats().get(drop) > 0);
+    }
+
+    @Test
+    void dnsaddrSeedIsFollowedThroughNestedRecordsAndMoves() {
+        Peer first = network.peerAt("10.7.7.7").listen(ANY).start();
+        Peer second = network.peer().listen(ANY).start();
+        network.dns("_dnsaddr.example.org", "v=other", "dnsaddr=/dnsaddr/example.org", "dnsaddr=/dnsaddr/a.example.org")
+                .dns(
+                        "_dnsaddr.a.example.org",
+                        "dnsaddr=/ip4/10.7.7.7/udp/1/quic-v1",
+                        "dnsaddr=/dns/a.example.org/tcp/4001/p2p/" + first.id())
+                .dns("a.example.org", "10.7.7.7");
+        network.peer().seed(" /DNSADDR/Example.org ").start();
+        network.await(() -> first.peers().size() == 1, MINUTE);
+
+        network.dns("_dnsaddr.example.org", "dnsaddr=" + address(second));
+        first.close();
+
+        network.await(() -> second.peers().size() == 1, MINUTE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "other.org, no TXT records for _dnsaddr.other.org",
+        "example.org, /ip4/10.7.7.7/tcp/1 is not in an allowed network",
+        "example.org/p2p/ID, no matching TCP address"
+    })
+    void unusableDnsaddrSeedIsNamedInFailures(String name, String cause) {
+        network.dns("_dnsaddr.example.org", "dnsaddr=/ip4/10.7.7.7/tcp/1");
+        String id = Identity.fromSeed(new byte[32]).peerId().toString();
+        Peer peer = network.peer()
+                .seed("/dnsaddr/" + name.replace("ID", id))
+                .allow("44.0.0.0/8")
+                .start();
+        CompletableFuture<MessageId> published = peer.topic("t").join().publish("x");
+
+        String failure = assertThrows(CompletionException.class, () -> network.await(published, MINUTE))
+                .getMessage();
+
+        assertTrue(failure.contains(cause), failure);
+        assertEquals(0, peer.stats().get("dials"));
+    }
+
+    @Test
+    void bannedSeedIsNotDialedUntilItsBanEnds() {
+        Peer seed = network.peer().listen(ANY).start();
+        Peer peer = network.peer().seed(address(seed)).start();
+        peer.ban(seed.id(), MINUTE);
+        network.run(MINUTE.minusSeconds(1));
+        assertEquals(0, peer.stats().get("dials"));
+
+        network.await(() -> peer.peers().size() == 1, Duration.ofSeconds(3));
     }
 }

@@ -335,6 +335,98 @@ abstract class PeerSuite {
         assertEquals(0, peer.stats().get("published"));
     }
 
+    @Test
+    void onePayloadArrivesOnBothOfItsTopics() {
+        Peer alice = listener();
+        Peer bob = dialing(alice);
+        List<List<PeerMessage>> heard = new ArrayList<>();
+        List<PeerTopic> topics = new ArrayList<>();
+        for (String name : List.of("a", "b")) {
+            heard.add(subscribe(alice.topic(name).unsigned(MessageIds.SHA_256).join()));
+            topics.add(bob.topic(name).unsigned(MessageIds.SHA_256).join());
+        }
+        for (int i = 0; i < 100; i++) {
+            for (PeerTopic topic : topics) {
+                var unused = topic.publish(i + " ".repeat(10_000));
+            }
+        }
+
+        await(() -> heard.stream().allMatch(each -> each.size() == 100));
+    }
+
+    @Test
+    void presetSetsTheIdsThatTheApplicationSees() {
+        Peer alice = listener();
+        List<PeerMessage> heard =
+                subscribe(alice.topic("t").ids(MessageIds.RUST).join());
+        Peer bob = dialing(alice);
+        MessageId id = value(bob.topic("t").ids(MessageIds.RUST).join().publish("x"));
+        await(() -> heard.size() == 1);
+
+        assertEquals(id, heard.get(0).id());
+        assertEquals(
+                bob.id().toString() + heard.get(0).sequence().orElseThrow(),
+                id.bytes().text());
+        assertThrows(IllegalStateException.class, bob.topic("u").unsigned(MessageIds.RUST)::join);
+    }
+
+    @Test
+    void subscriberThatServesAsSeedIntroducesItsNeighbors() {
+        Peer hub = listener();
+        subscribe(hub.topic("t").join());
+        Peer alice = start(builder().listen(LOOPBACK).seed(address(hub)));
+        subscribe(alice.topic("t").join());
+        await(() -> hub.stats().get("mesh_links") == 1);
+        subscribe(dialing(hub).topic("t").join());
+
+        await(() -> alice.peers().size() == 2);
+    }
+
+    @Test
+    void applicationHearsOfNeighborsAndDisconnectsOrBansThem() {
+        Peer alice = listener();
+        Peer bob = listener();
+        Multiaddr address = bob.addresses().get(0);
+        value(alice.connect(address));
+        List<String> events = new CopyOnWriteArrayList<>();
+        alice.watchNeighbors(
+                event -> events.add(event.connected() ? event.peer().toString() : event.cause()));
+        alice.disconnect(bob.id());
+        await(() -> events.size() == 2 && bob.peers().isEmpty());
+        value(alice.connect(address));
+
+        alice.ban(bob.id(), Duration.ofSeconds(Long.MAX_VALUE));
+        await(() -> events.size() == 4 && bob.peers().isEmpty());
+        assertTrue(failure(alice.connect(address)).endsWith("it is banned"));
+        await(() -> alice.stats().get("neighbors") == 0 && bob.peers().isEmpty());
+        alice.unban(bob.id());
+        value(alice.connect(address));
+
+        await(() -> events.size() == 5);
+        String id = bob.id().toString();
+        assertEquals(List.of(id, "the application disconnected it", id, "it is banned", id), events);
+    }
+
+    @Test
+    void bannedPeerCannotDialIn() {
+        Peer alice = listener();
+        Peer bob = start(builder());
+        alice.ban(bob.id(), Duration.ofHours(1));
+        await(bob.connect(alice.addresses().get(0))::isDone);
+
+        await(() -> alice.stats().get("dropped_banned") == 1 && bob.peers().isEmpty());
+    }
+
+    @Test
+    void neighborsLearnOfAProtocolThatIsServedLater() {
+        Peer alice = listener();
+        Peer bob = dialing(alice);
+        await(() -> bob.peers().stream().anyMatch(each -> !each.protocols().isEmpty()));
+        alice.serve("/late/1", (from, body) -> body);
+
+        await(() -> bob.peers().get(0).protocols().contains("/late/1"));
+    }
+
     Peer start(Peer.Builder builder) {
         Peer peer = builder.start();
         started.add(peer);

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.gossipsub.MessageIds;
 import dev.hearsay.gossipsub.Peer;
+import dev.hearsay.gossipsub.PeerMessage;
 import dev.hearsay.gossipsub.PeerTopic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class VirtualPeerTest extends PeerSuite {
@@ -48,6 +50,51 @@ class VirtualPeerTest extends PeerSuite {
         assertTrue(failure(topic.publish("more")).contains("too many messages are waiting"));
         network.run(Duration.ofSeconds(11));
         assertTrue(failure(topic.publish("later")).contains("none subscribes"));
+    }
+
+    /** Without a mesh, each message that the hub relays takes an IHAVE and an IWANT. */
+    @Test
+    void hubGossipsWithEachNeighborInTheIdsThatItShows() {
+        Peer hub = start(builder().listen("/ip4/127.0.0.1/tcp/0").mesh(0, 0, 0));
+        subscribe(hub.topic("t").join());
+        List<Peer> peers = List.of(dialing(hub), dialing(hub), dialing(hub));
+        List<MessageIds> presets = List.of(MessageIds.GO, MessageIds.JAVASCRIPT, MessageIds.RUST);
+        List<PeerTopic> topics = IntStream.range(0, 3)
+                .mapToObj(i -> peers.get(i)
+                        .topic("t")
+                        .ids(HonestNetwork.untranslated(presets.get(i)))
+                        .join())
+                .toList();
+        List<List<PeerMessage>> heard =
+                topics.stream().map(PeerSuite::subscribe).toList();
+        for (int i = 0; i < 30; i++) {
+            topics.forEach(topic -> value(topic.publish("x")));
+            network.run(Duration.ofSeconds(1));
+        }
+
+        await(() -> heard.stream().allMatch(each -> each.size() == 90));
+        for (Peer peer : peers) {
+            assertTrue(
+                    hub.explain(peer.id()).score() > 0 && peer.explain(hub.id()).score() > 0);
+        }
+    }
+
+    @Test
+    void idsAreRememberedForTheChosenTime() {
+        Peer alice = listener();
+        subscribe(alice.topic("t").unsigned(MessageIds.SHA_256).join());
+        PeerTopic topic = start(builder()
+                        .seed(address(alice))
+                        .heartbeat(Duration.ofMillis(700))
+                        .rememberIds(Duration.ofMinutes(6)))
+                .topic("t")
+                .unsigned(MessageIds.SHA_256)
+                .join();
+        value(topic.publish("x"));
+        network.run(Duration.ofMinutes(5));
+        assertTrue(failure(topic.publish("x")).contains("has been seen already"));
+        network.run(Duration.ofMinutes(2));
+        value(topic.publish("x"));
     }
 
     private static List<String> trace(long seed) {

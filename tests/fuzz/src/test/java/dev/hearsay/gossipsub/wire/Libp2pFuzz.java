@@ -13,6 +13,7 @@ import dev.hearsay.gossipsub.Identity;
 import dev.hearsay.gossipsub.MessageId;
 import dev.hearsay.gossipsub.Multiaddr;
 import dev.hearsay.gossipsub.PeerId;
+import dev.hearsay.gossipsub.node.AddressLimits;
 import dev.hearsay.gossipsub.node.Host;
 import dev.hearsay.gossipsub.node.HostSettings;
 import dev.hearsay.gossipsub.node.Reply;
@@ -37,10 +38,10 @@ class Libp2pFuzz {
     private static final Identity IDENTITY = Identity.fromSeed(new byte[32]);
     private static final Multiaddr ADDRESS = Multiaddr.parse("/ip6/2001:db8::1/tcp/1");
     private static final LocalPeer LOCAL = new LocalPeer(
-            new HostSettings(IDENTITY, List.of(), List.of(), true, 1_024, 10, "fuzz"),
+            new HostSettings(IDENTITY, List.of(), List.of(), true, 1_024, 10, AddressLimits.DEFAULTS, "fuzz"),
             List.of(ADDRESS),
             1,
-            new Random(1));
+            new Random(1)::nextLong);
     private static final Bytes RECORD = new PeerRecord(IDENTITY.peerId(), 1, List.of(ADDRESS)).seal(IDENTITY);
     private static final List<MessageId> IDS = List.of(MessageId.of(new byte[3]));
     private static final Rpc RPC = new Rpc(
@@ -80,7 +81,8 @@ class Libp2pFuzz {
                 choice(3, publicKey(EncodedKey.Type.RSA, "RSA", 512)),
                 choice(4, RECORD.toArray()),
                 choice(5, identify.take(identify.size())),
-                choice(6, LOCAL.proof()));
+                choice(6, LOCAL.proof()),
+                choice(7, PeerQuery.answer(RPC.prune()).toArray()));
     }
 
     static List<byte[]> someRpcs() throws WireException {
@@ -102,7 +104,7 @@ class Libp2pFuzz {
     void value(byte[] input) {
         byte[] bytes = rest(input);
         try {
-            switch (chosen(input, 7)) {
+            switch (chosen(input, 8)) {
                 case 0 -> parse(() -> Multiaddr.parse(new String(bytes, UTF_8))).ifPresent(Libp2pFuzz::check);
                 case 1 -> Multiaddr.fromBytes(Bytes.of(bytes)).ifPresent(Libp2pFuzz::check);
                 case 2 ->
@@ -118,7 +120,8 @@ class Libp2pFuzz {
                             .agent()
                             .chars()
                             .allMatch(c -> c >= ' '));
-                default -> LocalPeer.proven(bytes, new byte[32]);
+                case 6 -> LocalPeer.proven(bytes, new byte[32]);
+                default -> assertTrue(PeerQuery.readAnswer(Bytes.of(bytes)).size() <= PeerQuery.MAX_TOPICS);
             }
         } catch (IOException refused) {
             // As documented.
