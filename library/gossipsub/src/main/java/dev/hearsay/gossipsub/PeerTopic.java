@@ -108,7 +108,7 @@ public interface PeerTopic extends AutoCloseable {
         /**
          * Joins the topic. Others learn of that with the first publish or subscription, so a listener misses nothing.
          *
-         * @throws IllegalStateException if the peer has joined this topic already, has 1,000 topics or is closed, or
+         * @throws IllegalStateException if the peer has joined this topic already or is closed, or
          *     if the topic is unsigned and its ids need an author
          */
         PeerTopic join();

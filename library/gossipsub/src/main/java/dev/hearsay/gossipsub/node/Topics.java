@@ -9,9 +9,13 @@ import dev.hearsay.gossipsub.router.Rpc;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The topics of a peer. Passes the router's messages to the topic that they belong to. */
 final class Topics {
+    private static final Logger LOG = LoggerFactory.getLogger(Topics.class);
+
     final Signing signing;
 
     final Discovery discovery;
@@ -43,9 +47,12 @@ final class Topics {
         if (joined.containsKey(rules.name)) {
             throw new IllegalStateException("topic '" + rules.name + "' is joined already; keep its PeerTopic");
         }
-        if (joined.size() >= Limits.MAX_TOPICS_PER_PEER) {
-            throw new IllegalStateException("cannot join '" + rules.name + "': neighbors ignore a peer's topics beyond "
-                    + Limits.MAX_TOPICS_PER_PEER + "; close one first");
+        if (joined.size() == Limits.MAX_TOPICS_PER_PEER) {
+            // Other implementations have no such limit.
+            LOG.warn(
+                    "Hearsay neighbors ignore the topic '{}', and all others beyond {}: close one first",
+                    rules.name,
+                    Limits.MAX_TOPICS_PER_PEER);
         }
         NodeTopic topic = new NodeTopic(context, this, rules);
         joined.put(rules.name, topic);

@@ -1,7 +1,6 @@
 package dev.hearsay.gossipsub.testing;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.gossipsub.MessageId;
@@ -112,7 +111,7 @@ class CrowdTest {
         honest.start(SEED).join("late");
 
         network.await(many.topic("late").join().publish("x"), Duration.ofSeconds(10));
-        assertThrows(IllegalStateException.class, many.topic("one too many")::join);
+        assertEquals("one more", many.topic("one more").join().name());
     }
 
     /** 120 MB are more than all queues hold. */
