@@ -33,7 +33,7 @@ spec:
     app.kubernetes.io/instance: "hearsay"
   ports:
     - {name: gossip-udp, protocol: UDP, port: 7946, targetPort: gossip-udp}
-    - {name: gossip-tcp, protocol: TCP, port: 7946, targetPort: gossip-tcp}
+    - {name: gossip-tcp, protocol: TCP, appProtocol: tcp, port: 7946, targetPort: gossip-tcp}
     - {name: metrics, protocol: TCP, port: 7475, targetPort: probes}
 ---
 apiVersion: apps/v1
@@ -80,6 +80,7 @@ spec:
             - -leave-on-terminate
             - -drain=5s
             - -services-file=/data/services
+            - -rotated-keys-file=/data/keys
           env:
             - name: POD_NAMESPACE
               valueFrom: {fieldRef: {fieldPath: metadata.namespace}}

@@ -20,6 +20,24 @@ groups:
           summary: "Other members do not reach {{ $labels.instance }}"
           description: "Run `hearsay info` there, and follow hearsay.reach_advice."
 
+      - alert: HearsayCutOff
+        expr: hearsay_condition{name="cut_off"} == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is cut off from its cluster"
+          description: "Its answers are empty or stale. Run `hearsay doctor` there."
+
+      # All conditions that have no rule of their own.
+      - alert: HearsayCondition
+        expr: |
+          hearsay_condition{name!~"cut_off|unreachable|no_udp|clock_off|state_.*full|store_(missing|failing|damaged)"} == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has the condition {{ $labels.name }}"
+          description: "`hearsay doctor` prints the remedy."
+
       - alert: HearsayMembersDisagree
         expr: max by (job) (hearsay_members_live) != min by (job) (hearsay_members_live)
         for: 5m
@@ -61,12 +79,19 @@ groups:
 
   - name: hearsay-data
     rules:
+      - alert: HearsayStateNearlyFull
+        expr: hearsay_condition{name="state_nearly_full"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The shared state of {{ $labels.instance }} has reached 80 % of a limit"
+          description: "Raise the heap and the limits on all members, or write fewer keys."
+
       - alert: HearsayStateFull
         expr: increase(hearsay_state_refused_full_total[10m]) > 0
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} has no room for the writes of other members"
-          description: "Delete keys, or raise the heap and the limits on all members."
+          summary: "{{ $labels.instance }} refuses writes for lack of room"
+          description: "Raise the heap and the limits on all members. Deleted keys count until their tombstones expire."
 
       - alert: HearsayStoreFailing
         expr: increase(hearsay_state_store_failures_total[10m]) > 0
@@ -75,9 +100,16 @@ groups:
           summary: "{{ $labels.instance }} cannot write its state store"
           description: "Its disk is full or broken."
 
+      - alert: HearsayStoreMissing
+        expr: hearsay_condition{name="store_missing"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "The state store of {{ $labels.instance }} was deleted or replaced"
+          description: "Export the state unless another member has it, and then restart this one."
+
       - alert: HearsayStoreDamaged
         # Damage is counted before the first scrape, so increase() would miss it.
-        expr: hearsay_state_store_damaged_total > 0
+        expr: hearsay_state_store_damaged_total > 0 or ignoring (name) hearsay_condition{name="store_damaged"} == 1
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} started from a damaged state store"

@@ -10,6 +10,9 @@
     - -leave-on-terminate
     - -drain={{ int .Values.drainSeconds }}s
     - -services-file=/data/services
+    {{- if .Values.encrypt.enabled }}
+    - -rotated-keys-file=/data/keys
+    {{- end }}
     {{- if .Values.persistence.enabled }}
     - -state-file=/data/state
     {{- end }}

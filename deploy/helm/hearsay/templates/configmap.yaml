@@ -1,5 +1,5 @@
 {{- if .Values.config -}}
-{{- $instead := dict "drain" "drainSeconds" "state_file" "persistence" "services_file" "persistence" "encrypt_key" "encrypt" "consul_addr" "consul" "dns_addr" "dns" }}
+{{- $instead := dict "drain" "drainSeconds" "state_file" "persistence" "services_file" "persistence" "encrypt_key" "encrypt" "rotated_keys_file" "persistence" "consul_addr" "consul" "dns_addr" "dns" }}
 {{- range $key, $_ := .Values.config }}
 {{- if hasKey $instead (lower $key) }}
 {{- fail (printf "config.%s is set by the chart: use the value %s" $key (get $instead (lower $key))) }}

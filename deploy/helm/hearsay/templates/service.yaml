@@ -9,5 +9,5 @@ spec:
     {{- include "hearsay.selector" . | nindent 4 }}
   ports:
     - {name: gossip-udp, protocol: UDP, port: 7946, targetPort: gossip-udp}
-    - {name: gossip-tcp, protocol: TCP, port: 7946, targetPort: gossip-tcp}
+    - {name: gossip-tcp, protocol: TCP, appProtocol: tcp, port: 7946, targetPort: gossip-tcp}
     - {name: metrics, protocol: TCP, port: 7475, targetPort: probes}

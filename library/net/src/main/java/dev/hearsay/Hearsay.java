@@ -25,11 +25,13 @@ import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
@@ -173,6 +175,21 @@ public final class Hearsay {
          */
         public Builder voters(String... names) {
             settings.voters = Voters.parse(Arrays.asList(requireNonNull(names, "names is null")));
+            return this;
+        }
+
+        /**
+         * The name of this node's datacenter, as in Consul. A join between clusters that name different ones is refused.
+         * A node without one joins any. The name takes its length and 4 bytes from the {@linkplain #tag tags}. Default: none.
+         *
+         * @throws IllegalArgumentException unless it has 1 to 63 letters, digits, {@code -} and {@code _}
+         */
+        public Builder datacenter(String value) {
+            try {
+                settings.datacenter = DatacenterName.parse(requireNonNull(value, "value is null"));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("datacenter is '" + value + "': " + e.getMessage(), e);
+            }
             return this;
         }
 
@@ -462,7 +479,8 @@ public final class Hearsay {
                         + ": must not be set for a node that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            node.meta = node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state)));
+            node.meta = Trailer.announceDatacenter(
+                    node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state))), node.datacenter);
             return begin(NetCluster.start(node));
         }
 
@@ -485,6 +503,10 @@ public final class Hearsay {
             if (!settings.voters.names().isEmpty()) {
                 throw new IllegalArgumentException("voters are " + settings.voters.names()
                         + ": must be empty on bare memberlist, which has no leases");
+            }
+            if (!settings.datacenter.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "datacenter is '" + settings.datacenter + "': must not be set on bare memberlist; use a label");
             }
             NodeSettings node = settings(Versions.MEMBERLIST);
             node.wire = node.wire.toBuilder().serf(false).build();

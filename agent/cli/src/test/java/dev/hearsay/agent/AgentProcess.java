@@ -1,13 +1,21 @@
 package dev.hearsay.agent;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hearsay.agent.cli.Cli;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
 import dev.hearsay.agent.rpc.RpcMember;
 import dev.hearsay.net.Await;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -136,6 +144,33 @@ public final class AgentProcess implements AutoCloseable {
     /** The same as a flag takes it. */
     public String rpc() {
         return host + ":7373";
+    }
+
+    /** Runs a command against it. Returns the output, the error stream behind "stderr: ", and an exit code other than 0. */
+    String type(String... words) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        List<String> all = new ArrayList<>(List.of(words));
+        all.add(1, "-rpc-addr=" + rpc());
+        int code = new Cli(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8))
+                .run(all.toArray(String[]::new));
+        return out.toString(UTF_8)
+                + (err.size() == 0 ? "" : "stderr: " + err.toString(UTF_8))
+                + (code == 0 ? "" : "[exit " + code + "]");
+    }
+
+    /** Returns the body of the answer to a GET at one of its ports, whatever the status. */
+    String get(int port, String path) throws IOException {
+        HttpURLConnection call = (HttpURLConnection)
+                URI.create("http://" + host + ":" + port + path).toURL().openConnection();
+        try (InputStream body = call.getResponseCode() < 400 ? call.getInputStream() : call.getErrorStream()) {
+            return body == null ? "" : new String(body.readAllBytes(), UTF_8);
+        }
+    }
+
+    /** Waits until it has printed the text. */
+    void awaitLog(String text) {
+        Await.until("its log has " + text, START, () -> log().contains(text));
     }
 
     /** Whom it knows. */

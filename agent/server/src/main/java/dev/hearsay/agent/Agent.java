@@ -21,6 +21,8 @@ import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -54,6 +56,7 @@ public final class Agent {
     private final PrintStream err;
     private final LogRing ring = new LogRing();
     private final Lifecycle lifecycle;
+    private final CompletableFuture<Reloading> reloadable = new CompletableFuture<>();
     /** The running parts, the newest first. */
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
@@ -76,8 +79,11 @@ public final class Agent {
     /** Runs until there is a reason to stop; returns the exit code. */
     public int run() {
         AgentLog.install(ring, level());
+        started.push(VitalThreads.install(lifecycle, err));
         Signals.on("INT", lifecycle::interrupted);
         Signals.on("TERM", lifecycle::terminated);
+        // Each signal has a thread of its own, so one that comes during the start can wait.
+        Signals.on("HUP", () -> reloadable.join().run());
         settings.warnings().forEach(warning -> out.println("==> " + warning));
         out.println("==> Starting Hearsay agent...");
         try {
@@ -96,6 +102,11 @@ public final class Agent {
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
         Joining joining = new Joining(cluster, settings, lifecycle);
+        if (settings.has(Setting.DISCOVER)) {
+            cluster.feature(NodeConditions.class)
+                    .expectOthers(
+                            "it has discovered no other member", "check that multicast gets through, or give it seeds");
+        }
         JoinGate gate = JoinGate.start(cluster, joining.expectsOthers(remembered), settings.time(Setting.JOIN_WAIT));
         started.push(gate);
         cluster.startServices();
@@ -105,7 +116,7 @@ public final class Agent {
         listen(cluster);
         EventHandlers handlers = startHandlers(cluster);
         Reloading reloading = new Reloading(source, cluster, handlers, current);
-        Signals.on("HUP", reloading::run);
+        reloadable.complete(reloading);
         StatsSender stats = StatsSender.start(
                 cluster, cluster::figures, addressOrNull(Setting.STATSD_ADDR), addressOrNull(Setting.STATSITE_ADDR));
         if (stats != null) {
@@ -186,7 +197,7 @@ public final class Agent {
         return handlers;
     }
 
-    private RpcServer startRpc(Cluster cluster, EventHandlers handlers, JoinGate gate) {
+    private RpcServer startRpc(AgentCluster cluster, EventHandlers handlers, JoinGate gate) {
         InetSocketAddress at = settings.address(Setting.RPC_ADDR).resolved();
         RpcServer.Host host = new RpcServer.Host() {
             @Override
@@ -197,6 +208,11 @@ public final class Agent {
             @Override
             public String joining(boolean hold) {
                 return hold ? gate.await() : gate.reason();
+            }
+
+            @Override
+            public boolean isCutOff() {
+                return cluster.conditions().has(ConditionKind.CUT_OFF);
             }
 
             @Override

@@ -21,6 +21,8 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Suspected;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
@@ -233,6 +235,11 @@ final class AgentCluster implements Cluster {
     @Override
     public Map<String, String> stats() {
         return node.stats();
+    }
+
+    /** Returns the node's conditions, to which the agent adds its own. */
+    ConditionList conditions() {
+        return node.feature(NodeConditions.class).list();
     }
 
     /** Returns the values that {@link #stats} prints, each a {@code Long}, a {@code Boolean} or a word. */

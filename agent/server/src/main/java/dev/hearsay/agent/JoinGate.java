@@ -7,6 +7,8 @@ import dev.hearsay.api.StateListener;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
 import java.time.Duration;
@@ -33,7 +35,8 @@ import org.slf4j.LoggerFactory;
  * not, and count as settled.
  *
  * <p>The wait is bounded: the agent may be the first, and its seeds may become visible only once somebody is ready. Only a fetch of
- * state that makes progress extends it. An agent that opened alone closes again for its first fetch.
+ * state that makes progress extends it. An agent that opened alone closes again for its first fetch. One whose key is refused
+ * keeps waiting, because it knows that there is a cluster.
  */
 final class JoinGate implements AutoCloseable {
     static final RequestType<byte[], byte[]> WAITING =
@@ -59,6 +62,7 @@ final class JoinGate implements AutoCloseable {
     private static final int ASKED_AT_ONCE = 3;
 
     private static final String WAITS = "the agent is still joining its cluster";
+    private static final String LOCKED_OUT = "the cluster refuses this agent's key";
     private static final String FETCHES = "the agent is still fetching the shared state";
     private static final Logger LOG = LoggerFactory.getLogger(JoinGate.class);
 
@@ -122,7 +126,7 @@ final class JoinGate implements AutoCloseable {
         if (opened.isDone() && firstSync.isDone()) {
             return "";
         }
-        return isFetchProgressing() ? FETCHES : opened.isDone() ? "" : WAITS;
+        return isFetchProgressing() ? FETCHES : opened.isDone() ? "" : isKeyRefused() ? LOCKED_OUT : WAITS;
     }
 
     /** Returns whether the agent can answer for the cluster. Does not block. */
@@ -163,7 +167,7 @@ final class JoinGate implements AutoCloseable {
         if (comparison != null && comparison.isDone() && !comparison.isCompletedExceptionally()) {
             LOG.debug("caught up with the cluster");
             open();
-        } else if (now - deadline >= 0 && !isFetchProgressing() && !isFirstChunkOnItsWay(now)) {
+        } else if (now - deadline >= 0 && !isKeyRefused() && !isFetchProgressing() && !isFirstChunkOnItsWay(now)) {
             LOG.warn(
                     "could not catch up with a running cluster within {} (join_wait): answering with what this agent has. "
                             + "The first members of a new cluster do so, too",
@@ -227,6 +231,10 @@ final class JoinGate implements AutoCloseable {
 
     private static boolean sharesState(ClusterMember member) {
         return member.capabilities().contains(Capability.STATE);
+    }
+
+    private boolean isKeyRefused() {
+        return cluster.feature(NodeConditions.class).list().has(ConditionKind.KEY_REFUSED);
     }
 
     private boolean isFetchProgressing() {

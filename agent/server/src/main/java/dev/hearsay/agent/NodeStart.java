@@ -6,15 +6,26 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
+import dev.hearsay.agent.state.RotatedKeys;
 import dev.hearsay.core.Versions;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.node.file.PrivateFiles;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.text.HostPort;
+import dev.hearsay.wire.GossipKey;
+import dev.hearsay.wire.Keyring;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts an agent's node from its settings. */
 final class NodeStart {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
+
     private NodeStart() {}
 
     /**
@@ -50,23 +61,70 @@ final class NodeStart {
             builder.allow(settings.<String>list(Setting.ALLOW_CIDR).toArray(new String[0]));
         }
         if (settings.has(Setting.STATE_FILE)) {
-            builder.stateStore(settings.file(Setting.STATE_FILE));
+            builder.stateStore(settings.file(Setting.STATE_FILE), settings.on(Setting.STATE_SYNC));
         }
         if (settings.has(Setting.KEYRING_FILE)) {
             builder.keyringStore(new KeyringFile(settings.file(Setting.KEYRING_FILE)));
+        } else if (settings.has(Setting.ENCRYPT) && settings.has(Setting.ROTATED_KEYS_FILE)) {
+            keepRotatedKeys(builder, settings);
+        }
+        if (!settings.isDefault(Setting.DATACENTER) && !settings.on(Setting.ALLOW_MIXED_DATACENTERS)) {
+            builder.datacenter(settings.text(Setting.DATACENTER));
         }
         if (settings.has(Setting.SNAPSHOT)) {
             builder.snapshotFile(settings.file(Setting.SNAPSHOT), settings.on(Setting.REJOIN));
         }
-        return new AgentCluster((NodeCluster<?>) builder.start(), settings);
+        AgentCluster cluster = new AgentCluster((NodeCluster<?>) builder.start(), settings);
+        reportExposure(settings, cluster.conditions());
+        return cluster;
+    }
+
+    private static void keepRotatedKeys(Hearsay.Builder builder, AgentSettings settings) {
+        Path file = settings.file(Setting.ROTATED_KEYS_FILE);
+        GossipKey configured = settings.value(Setting.ENCRYPT, Keyring.class).primary();
+        RotatedKeys store = new RotatedKeys(file, configured);
+        try {
+            Keyring keys = store.load();
+            if (!keys.primary().equals(configured)) {
+                LOG.warn(
+                        "The configured key has been rotated, so the keys in {} are used. New agents need the new key",
+                        file);
+            }
+            builder.wire(settings.wire().toBuilder().keyring(keys).build()).keyringStore(store);
+        } catch (IOException e) {
+            throw new HearsayException(
+                    "cannot read the keys in " + file + ": " + e.getMessage()
+                            + ". Move it away, and configure the cluster's present key",
+                    e);
+        }
+    }
+
+    private static void reportExposure(AgentSettings settings, ConditionList conditions) {
+        List<Path> readable = Stream.of(
+                        Setting.DATA_DIR, Setting.KEYRING_FILE, Setting.ROTATED_KEYS_FILE, Setting.SERVICES_FILE)
+                .filter(settings::has)
+                .map(settings::file)
+                .filter(PrivateFiles::isWorldReadable)
+                .map(Path::toAbsolutePath)
+                .toList();
+        if (!readable.isEmpty()) {
+            conditions.raise(
+                    ConditionKind.FILES_EXPOSED,
+                    "every user may read " + readable,
+                    "run chmod o-rwx on each. A restart clears this");
+        }
+        if (settings.isRpcOpen()) {
+            conditions.raiseQuietly(
+                    ConditionKind.RPC_OPEN,
+                    "anyone who reaches RPC at " + settings.address(Setting.RPC_ADDR)
+                            + " can control this agent and read its keys",
+                    "set rpc_auth, or use a loopback address");
+        }
     }
 
     private static void makeDirectory(Path directory) {
         try {
-            // createDirectories refuses a link to a directory on Java 17.
-            if (!Files.isDirectory(directory)) {
-                Files.createDirectories(directory);
-            }
+            PrivateFiles.createFolder(directory);
         } catch (IOException e) {
             throw new HearsayException(
                     "cannot create the data directory " + directory + ": create it for this user, or choose another ("

@@ -9,9 +9,12 @@ import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.api.service.Registration;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.wire.Keyring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +55,7 @@ final class Reloading {
         current.reload(read);
         AgentSettings now = current.get();
         List<String> changes = new ArrayList<>();
+        reportIgnored(now, read);
         LogLevel level = now.value(Setting.LOG_LEVEL, LogLevel.class);
         if (before.value(Setting.LOG_LEVEL, LogLevel.class) != level) {
             AgentLog.level(level);
@@ -91,6 +95,28 @@ final class Reloading {
             });
         } catch (IllegalArgumentException e) {
             LOG.error("Failed to update tags: {}", e.getMessage());
+        }
+    }
+
+    private void reportIgnored(AgentSettings running, AgentSettings read) {
+        List<String> keys = new ArrayList<>(running.needingRestart(read));
+        Keyring configured = read.wire().keyring();
+        Keyring used = cluster.wire().keyring();
+        boolean inUse = configured != null
+                && used != null
+                && used.keys().containsAll(configured.keys())
+                && used.primary().equals(configured.primary());
+        if (!inUse && !Objects.equals(configured, running.wire().keyring())) {
+            keys.add(Setting.ENCRYPT.key());
+        }
+        if (keys.isEmpty()) {
+            cluster.conditions().clear(ConditionKind.RESTART_NEEDED);
+        } else {
+            cluster.conditions()
+                    .raiseAnew(
+                            ConditionKind.RESTART_NEEDED,
+                            "a reload does not change " + String.join(", ", keys),
+                            "restart the agent");
         }
     }
 }

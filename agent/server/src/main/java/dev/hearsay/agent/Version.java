@@ -1,8 +1,6 @@
 package dev.hearsay.agent;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.Properties;
+import dev.hearsay.net.Release;
 
 /** The version of this build. */
 public final class Version {
@@ -10,14 +8,6 @@ public final class Version {
 
     /** Returns the version, or "unknown" if the build recorded none. */
     public static String text() {
-        try (InputStream in = Version.class.getResourceAsStream("/dev/hearsay/agent/version.properties")) {
-            Properties properties = new Properties();
-            if (in != null) {
-                properties.load(in);
-            }
-            return properties.getProperty("version", "unknown");
-        } catch (IOException e) {
-            return "unknown";
-        }
+        return Release.version();
     }
 }

@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.KeyResult;
@@ -288,5 +289,10 @@ public final class FakeCluster implements Cluster {
     @Override
     public void close() {
         closed.complete(null);
+    }
+
+    @Override
+    public <T> T feature(Class<T> type) {
+        return type == Conditions.class ? type.cast((Conditions) List::of) : Cluster.super.feature(type);
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Seeds;
+import dev.hearsay.node.condition.NodeConditions;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
@@ -129,6 +131,19 @@ class JoinGateTest {
         seeds(1, 0);
         nodes.await(() -> !gate.isOpen(), BOUND);
         nodes.await(() -> opensWith(1500, 1, gate), BOUND);
+    }
+
+    @Test
+    void refusedKeyKeepsItClosedBeyondTheWait() {
+        nodes.cluster(1)
+                .feature(NodeConditions.class)
+                .list()
+                .observe(ConditionKind.KEY_REFUSED, "refused", "use another");
+        JoinGate gate = gate(1, true, WAIT);
+        nodes.run(WAIT.multipliedBy(4));
+        assertFalse(gate.isOpen());
+        seeds(1, 0);
+        nodes.await(gate::isOpen, WAIT);
     }
 
     /** Returns whether the gate is open, and fails if it is with fewer keys. */

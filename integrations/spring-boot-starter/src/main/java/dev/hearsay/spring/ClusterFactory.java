@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.StringUtils;
 
 /** Starts the node that the properties describe. It has no seeds yet: see {@link SeedJoin}. */
 final class ClusterFactory {
@@ -109,8 +110,16 @@ final class ClusterFactory {
                     "hearsay.encrypt", "the key is empty. Remove the property to gossip without encryption");
         }
         apply("hearsay.encrypt", properties.encrypt(), builder::encrypt);
+        apply("hearsay.datacenter", properties.datacenter(), builder::datacenter);
+        if (properties.state().sync() && !StringUtils.hasText(properties.state().file())) {
+            throw new InvalidPropertyException(
+                    "hearsay.state.sync", "there is no file to synchronize. Set hearsay.state.file");
+        }
         apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
-        apply("hearsay.state.file", properties.state().file(), file -> builder.stateStore(Path.of(file)));
+        apply(
+                "hearsay.state.file",
+                properties.state().file(),
+                file -> builder.stateStore(Path.of(file), properties.state().sync()));
         properties
                 .tags()
                 .forEach((key, value) ->

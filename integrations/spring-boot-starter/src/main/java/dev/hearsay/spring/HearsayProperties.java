@@ -22,6 +22,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param tags Tags of the member, at most 512 bytes in all.
  * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
  * @param label Label of the cluster. Members with different labels ignore each other.
+ * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
  */
@@ -37,6 +38,7 @@ record HearsayProperties(
         @DefaultValue Map<String, String> tags,
         @Nullable String encrypt,
         @Nullable String label,
+        @Nullable String datacenter,
 
         @DefaultValue("10s") @DurationUnit(ChronoUnit.SECONDS)
         Duration joinTimeout,
@@ -57,8 +59,10 @@ record HearsayProperties(
      * Where shared state is kept.
      *
      * @param file File that keeps shared state across restarts.
+     * @param sync Whether a write completes only after fsync, so that it survives a power cut.
      */
-    record Store(@Nullable String file) {}
+    record Store(
+            @Nullable String file, @DefaultValue("false") boolean sync) {}
 
     /**
      * The web server as a service. The prefix is not {@code service}, because Kubernetes sets {@code HEARSAY_SERVICE_PORT}.

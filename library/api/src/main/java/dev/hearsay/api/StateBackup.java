@@ -52,7 +52,16 @@ public interface StateBackup {
         }
     }
 
-    /** Writes the state as it is at this moment, while writes go on. Returns the number of entries. */
+    /** Returns a backup that exports even while this member is cut off from its cluster. */
+    default StateBackup forced() {
+        return this;
+    }
+
+    /**
+     * Writes the state as it is at this moment, while writes go on. Returns the number of entries.
+     *
+     * @throws IllegalStateException if this member is cut off from its cluster, unless the export is {@link #forced}
+     */
     long exportTo(OutputStream out) throws IOException;
 
     /** Exports to a file that only its owner may read. An existing file is replaced only once the new one is complete and on the disk. */

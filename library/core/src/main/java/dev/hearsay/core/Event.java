@@ -165,7 +165,7 @@ public sealed interface Event {
     /** An entry has come that is older than tombstones that were dropped. If it was deleted, it is back. */
     record StateReturned(Entry entry) implements Event {}
 
-    /** This node has no room for an entry of another member. */
+    /** This node has no room for an entry, its own or another member's. */
     record StateFull(Entry entry) implements Event {}
 
     /** Tombstones of that age were dropped for want of room here or at another member, before the promised time. */

@@ -113,7 +113,7 @@ public final class Node {
         NodeContext context =
                 new NodeContext(self.name(), config, table, sizes, able, admission, health, counters, new Prng(seed));
         dissemination = new Dissemination(config, table, sizes, counters);
-        gossip = new Gossip(self.name(), config, table, dissemination, sizes, context.random());
+        gossip = new Gossip(self.name(), config, table, dissemination, sizes, able, context.random());
         forwarding = new Forwarding(config, dissemination, gossip);
         mailBatch = new MailBatch(context, gossip);
         intents = new Intents(context, dissemination, delegate.serf());
@@ -255,6 +255,16 @@ public final class Node {
      */
     public void join(long join, Address seed, boolean replay, long now, Outbox out) {
         antiEntropy.join(join, seed, replay, out);
+    }
+
+    /** Joins as {@link #join} does, but only if whoever answers at a former member's address belongs to this cluster. */
+    public void rejoin(long join, Address address, boolean replay, Outbox out) {
+        antiEntropy.rejoin(join, address, replay, out);
+    }
+
+    /** Notes a member that an earlier process knew, so that {@link #rejoin} recognizes its cluster. */
+    public void remember(String name, Address address) {
+        membership.boundary().remember(name, address);
     }
 
     /**

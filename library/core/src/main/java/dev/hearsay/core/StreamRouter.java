@@ -1,6 +1,7 @@
 package dev.hearsay.core;
 
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.membership.Member;
 
 /** Routes what comes over streams to its component, and decides nothing itself. */
 final class StreamRouter {
@@ -124,7 +125,11 @@ final class StreamRouter {
         @Override
         public void onStreamAck(long stream, StreamMessage.StreamAck ack, long now, Outbox out) {
             if (node.detector.owns(stream)) {
+                Member target = node.detector.target(ack.sequence());
                 node.detector.onStreamAck(ack, now, out);
+                if (target != null) {
+                    node.state.onStreamAck(target.name(), now, out);
+                }
             } else {
                 unexpected(stream, "an ack instead of a push/pull", now, out);
             }

@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.net.host.Interfaces;
 import dev.hearsay.net.host.Routes;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.PublishedView;
 import io.netty.util.NetUtil;
@@ -154,11 +155,14 @@ final class AddressWatch {
             lost = missing;
             String address = NetUtil.toAddressString(bound);
             if (lost) {
-                log.warn(
-                        "node '{}' listens on {} only, which this machine has no longer, so others cannot reach it. Restart it, or bind it to 0.0.0.0 or [::] so that it follows address changes",
-                        settings.name,
-                        address);
+                driver.conditions()
+                        .raise(
+                                ConditionKind.ADDRESS_LOST,
+                                "listens on " + address
+                                        + " only, which this machine has no longer, so others cannot reach it",
+                                "restart it, or bind it to 0.0.0.0 or [::] so that it follows address changes");
             } else {
+                driver.conditions().clear(ConditionKind.ADDRESS_LOST);
                 log.info("node '{}' listens on {}, which this machine has again", settings.name, address);
             }
         }

@@ -170,9 +170,12 @@ public final class HearsayRuntime implements AutoCloseable {
         return new Lane(loop, new PushPullQueue(), gc, new PauseLog(), callbacks.from(loop), following.from(loop));
     }
 
-    /** Returns the lane for the next node, round robin. */
+    /** Returns the lane for the next node, round robin among those whose loop has not died. */
     Lane nextLane() {
-        return lanes.get(Math.floorMod(nextLane.getAndIncrement(), lanes.size()));
+        List<Lane> running =
+                lanes.stream().filter(lane -> !lane.loop().isShuttingDown()).toList();
+        List<Lane> choice = running.isEmpty() ? lanes : running;
+        return choice.get(Math.floorMod(nextLane.getAndIncrement(), choice.size()));
     }
 
     /** Returns the probe phase for the next node. */

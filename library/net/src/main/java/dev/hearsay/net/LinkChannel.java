@@ -199,7 +199,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
             codec.feed(bytes, this::deliver);
         } catch (WireException e) {
             node.drops().count(e.reason());
-            node.mismatch().onDropped("link", channel.remoteAddress(), e, System.nanoTime());
+            node.mismatch().onDropped("link", channel.remoteAddress(), e);
             fail(describe(e));
         }
         if (!greeted && codec.greeted()) {

@@ -3,16 +3,20 @@ package dev.hearsay.net;
 import dev.hearsay.HearsayException;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
+import dev.hearsay.core.StreamFailure;
 import dev.hearsay.net.check.NetCheckRunner;
 import dev.hearsay.net.dns.DnsLookup;
 import dev.hearsay.net.file.Uninterrupted;
 import dev.hearsay.net.store.SetAsideFiles;
+import dev.hearsay.net.store.StoreWriter;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.StateStore;
 import io.netty.channel.EventLoop;
@@ -24,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +46,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     private final SeedResolver resolver;
     private final SnapshotKeeper snapshot;
     private final AddressWatch address;
+    private final AtomicBoolean addressVerified = new AtomicBoolean();
 
     /** Completes when ports and files are free. */
     private final CompletableFuture<Void> free = new CompletableFuture<>();
@@ -78,6 +84,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.state,
                 settings.messages,
                 settings.voters,
+                settings.datacenter,
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),
@@ -137,6 +144,9 @@ public class NetCluster extends NodeCluster<NodeDriver> {
             shared().begin(node.state(), now, out);
             node.start(now, out);
         });
+        if (resources.store() instanceof StoreWriter store) {
+            store.reportTo(conditions(), broken -> driver.command(() -> driver.fail(broken)));
+        }
         address.begin();
         snapshot.rejoin(this, loop, resources.settings().config.reconnectIntervalNanos());
     }
@@ -144,6 +154,15 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     /** Runs the action on the loop, later if this is the loop. */
     final void execute(Runnable action) {
         driver.execute(action);
+    }
+
+    final ConditionList conditions() {
+        return driver.conditions();
+    }
+
+    @Override
+    protected final String version() {
+        return Release.version();
     }
 
     final String nodeName() {
@@ -157,7 +176,27 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final CompletableFuture<List<Address>> resolve(Seed seed) {
-        return resolver.resolve(seed).thenCompose(address::towards);
+        return resolver.resolve(seed).thenCompose(address::towards).thenApply(this::verifyOwnAddress);
+    }
+
+    /**
+     * A join skips the seed at this node's own address. If the advertised address was copied from that seed's settings, the
+     * node would take itself for a cluster of one. So it asks once who is there.
+     */
+    private List<Address> verifyOwnAddress(List<Address> seeds) {
+        Address own = driver.snapshot().self().address();
+        if (resources.settings().advertiseHost != null && seeds.contains(own) && !addressVerified.getAndSet(true)) {
+            driver.command(() -> driver.rejoin(own, true, outcome -> {
+                if (outcome.error().startsWith(StreamFailure.REJECTED.text()) && !hasCompany()) {
+                    conditions()
+                            .raiseAnew(
+                                    ConditionKind.CUT_OFF,
+                                    "another process answers at " + own + ", the address that this node announces",
+                                    "announce this node's own address and port (-advertise)");
+                }
+            }));
+        }
+        return seeds;
     }
 
     @Override

@@ -13,6 +13,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.NodeFuture;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -30,6 +31,7 @@ import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.WireConfig;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.FutureListener;
 import io.netty.util.concurrent.Promise;
 import io.netty.util.concurrent.PromiseCombiner;
 import java.security.SecureRandom;
@@ -85,6 +87,8 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final PauseLog pauses;
     private final TimerQueue timers;
     private final Alarm alarm;
+    private final ConditionList conditions;
+    private final FutureListener<Object> loopWatch = ended -> onLoopEnded();
 
     /** Read for each packet and stream, so a change applies from the next one on. */
     private volatile WireConfig wire;
@@ -105,6 +109,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.name = settings.name;
         this.sockets = resources.sockets();
         this.host = host;
+        this.conditions = new ConditionList(name, System::nanoTime);
         this.wire = settings.wire;
         this.announced = new AnnouncementTable(new DenseMemberTable(new SecureRandom().nextLong()), wire.serf(), drops);
         this.table = new WatchedTable(announced);
@@ -121,9 +126,9 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.pauses = resources.lane().pauses();
         this.timers =
                 new TimerQueue(node::isStale, resources.runtime().nextPhase(settings.config.protocolPeriodNanos()));
-        this.alarm = new Alarm(loop, this::onAlarm);
+        this.alarm = new Alarm(loop, () -> runGuarded(this::onAlarm));
         this.channels = new ChannelContext(
-                this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(name), drops);
+                this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(conditions), drops);
         this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
         this.client = new StreamClient(channels, joins);
         this.server = new StreamServer(channels, client);
@@ -134,6 +139,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     /** Starts the sockets and the node. Listeners do not hear the node's own join. */
     void start(Input begin) {
+        loop.terminationFuture().addListener(loopWatch);
         packets.start(loop).addListener(this::registered);
         server.start(loop).addListener(this::registered);
         input(begin);
@@ -165,7 +171,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public void execute(Runnable action) {
         try {
-            loop.execute(action);
+            loop.execute(() -> runGuarded(action));
         } catch (RejectedExecutionException e) {
             log.debug("node '{}' is gone, and its loop too", name);
         }
@@ -173,7 +179,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     @Override
     public Runnable schedule(Runnable action, long delayNanos) {
-        Future<?> scheduled = loop.schedule(action, delayNanos, TimeUnit.NANOSECONDS);
+        Future<?> scheduled = loop.schedule(() -> runGuarded(action), delayNanos, TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);
     }
 
@@ -206,7 +212,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     public void turn(Input input) {
         if (inTurn) {
             // A channel that failed at once, inside a call to the outbox: the node must not be entered twice.
-            loop.execute(() -> turn(input));
+            execute(() -> turn(input));
             return;
         }
         input(input);
@@ -227,13 +233,51 @@ final class NodeDriver implements NodeLoop, Outbox {
                 node.onLoad(load, now, this);
             }
             input.apply(node, now, this);
-        } catch (RuntimeException | StackOverflowError | AssertionError broken) {
+        } catch (RuntimeException | Error broken) {
+            fail(broken);
+        } finally {
+            inTurn = false;
+        }
+    }
+
+    /** Netty would only log an error, and leave the node with its work half done. */
+    private void runGuarded(Runnable action) {
+        try {
+            action.run();
+        } catch (Error broken) {
+            fail(broken);
+        }
+    }
+
+    /** Stops a node that cannot go on. */
+    void fail(Throwable broken) {
+        try {
             log.error("node '{}' is broken and stops", name, broken);
             publisher.discardEvents();
             stop(new IllegalStateException("node '" + name + "' is broken: " + broken, broken));
         } finally {
-            inTurn = false;
+            if (broken instanceof OutOfMemoryError) {
+                // Without memory the stop may never complete, so the application hears of it as from any other thread.
+                Thread thread = Thread.currentThread();
+                thread.getUncaughtExceptionHandler().uncaughtException(thread, broken);
+            }
         }
+    }
+
+    /** Stops the node from another thread, because its loop has died and runs nothing any more. */
+    private void onLoopEnded() {
+        stopped = true;
+        log.error("node '{}' has lost its event loop and stops", name);
+        // A loop that had time to clean up has closed both, and their descriptors may be in use again.
+        if (server.isOpen()) {
+            sockets.close();
+        }
+        host.onStopped(new IllegalStateException("node '" + name + "' is broken: its event loop has ended"));
+    }
+
+    @Override
+    public ConditionList conditions() {
+        return conditions;
     }
 
     /** Flushes the node's packets. Publishes its changes and delivers its events, at once or soon. */
@@ -241,6 +285,14 @@ final class NodeDriver implements NodeLoop, Outbox {
         if (stopped) {
             return;
         }
+        try {
+            finishTurn();
+        } catch (Error broken) {
+            fail(broken);
+        }
+    }
+
+    private void finishTurn() {
         packets.flush();
         setAlarm();
         host.onTurnEnd();
@@ -249,7 +301,7 @@ final class NodeDriver implements NodeLoop, Outbox {
             publish();
         } else if (!publishing && publisher.pending()) {
             publishing = true;
-            loop.schedule(this::publishLater, wait, TimeUnit.NANOSECONDS);
+            schedule(this::publishLater, wait);
         }
     }
 
@@ -278,12 +330,24 @@ final class NodeDriver implements NodeLoop, Outbox {
     @Override
     public long join(Address seed, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
         long join = joins.begin(onDone);
+        turnOfJoin(join, (node, now, out) -> node.join(join, seed, replay, now, out));
+        return join;
+    }
+
+    @Override
+    public long rejoin(Address address, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
+        long join = joins.begin(onDone);
+        turnOfJoin(join, (node, now, out) -> node.rejoin(join, address, replay, out));
+        return join;
+    }
+
+    /** Runs a turn whose streams belong to that join. */
+    private void turnOfJoin(long join, Input input) {
         turn((node, now, out) -> {
             client.tag(join);
-            node.join(join, seed, replay, now, out);
+            input.apply(node, now, out);
             client.tag(NO_JOIN);
         });
-        return join;
     }
 
     /** Abandons a join, and fails the stream that it has opened. */
@@ -295,7 +359,7 @@ final class NodeDriver implements NodeLoop, Outbox {
 
     /** Takes the reply on a stream that the node opened, for a join or {@link #NO_JOIN}. */
     void onStreamReply(long stream, long join, StreamMessage reply) {
-        turn((node, now, out) -> {
+        turnOfJoin(join, (node, now, out) -> {
             joins.inspect(join, node.self(), reply);
             node.onStreamReply(stream, reply, now, out);
         });
@@ -339,6 +403,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         if (sockets.registered()) {
             loop.schedule(() -> tellStopped(cause), 1, TimeUnit.MILLISECONDS);
         } else {
+            loop.terminationFuture().removeListener(loopWatch);
             host.onStopped(cause);
         }
     }

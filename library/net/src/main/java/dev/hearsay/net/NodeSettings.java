@@ -60,6 +60,9 @@ public final class NodeSettings implements Cloneable {
     public MessageConfig messages = MessageConfig.DEFAULTS;
     public Voters voters = Voters.NONE;
 
+    /** Empty for none. */
+    public String datacenter = "";
+
     /** For callbacks; null: the runtime's. */
     public @Nullable Executor executor;
     /** Null: the one all nodes of the JVM share. */

@@ -130,7 +130,7 @@ final class PacketChannel implements PacketSocket.Listener {
         try {
             message = codec.decode(packet, 0, length);
         } catch (WireException e) {
-            mismatch.onDropped("packet", sender, e, System.nanoTime());
+            mismatch.onDropped("packet", sender, e);
             return;
         }
         Address from = Endpoints.toAddress(sender);

@@ -5,6 +5,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.net.snapshot.SnapshotContent;
 import dev.hearsay.net.snapshot.SnapshotFile;
+import dev.hearsay.node.runtime.ConditionKind;
 import io.netty.channel.EventLoop;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -52,6 +53,7 @@ final class SnapshotKeeper {
     void restore(Node node) {
         if (file != null) {
             node.restore(remembered.clock(), remembered.eventClock(), remembered.queryClock());
+            remembered.alive().forEach(known -> node.remember(known.name(), known.address()));
         }
     }
 
@@ -77,10 +79,11 @@ final class SnapshotKeeper {
             return;
         }
         if (from >= known.size()) {
-            log.warn(
-                    "node '{}' could not re-join any of the {} members that it remembers",
-                    cluster.nodeName(),
-                    known.size());
+            cluster.conditions()
+                    .raise(
+                            ConditionKind.CUT_OFF,
+                            "could not re-join any of the " + known.size() + " members that it remembers",
+                            "check the network, or join a running member. If they are gone for good, restart it without the snapshot");
             if (intervalNanos > 0) {
                 var unused = loop.schedule(
                         () -> attempt(cluster, loop, intervalNanos, known, 0), intervalNanos, TimeUnit.NANOSECONDS);
@@ -90,7 +93,7 @@ final class SnapshotKeeper {
         int to = Math.min(known.size(), from + TRIED_AT_ONCE);
         List<String> tried = known.subList(from, to);
         log.info("node '{}' attempts to re-join members that it remembers: {}", cluster.nodeName(), tried);
-        var unused = cluster.join(tried, true)
+        var unused = cluster.rejoin(tried)
                 .whenComplete((result, failure) -> cluster.execute(() -> {
                     if (!joined(cluster, result)) {
                         List<String> others = new ArrayList<>(known);

@@ -49,7 +49,7 @@ record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSock
         return udp.registered().getAsBoolean() || tcp.registered().getAsBoolean();
     }
 
-    /** Closes both, after a failed start. */
+    /** Closes both, when no channel can: after a failed start, or the death of the loop. */
     void close() {
         close(udp);
         close(tcp);

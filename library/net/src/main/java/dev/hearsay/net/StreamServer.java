@@ -1,9 +1,11 @@
 package dev.hearsay.net;
 
+import dev.hearsay.core.Address;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.node.link.Connection;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Mismatch;
@@ -105,6 +107,11 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         admit();
         listening.pipeline().addLast(this);
         return loop.register(listening);
+    }
+
+    /** Returns whether it still listens. Any thread. */
+    boolean isOpen() {
+        return listening.isOpen();
     }
 
     /** Sends the node's reply and ends that stream. */
@@ -233,9 +240,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         Incoming(long stream, Channel channel) {
             this.stream = stream;
             this.channel = channel;
-            if (driver.wire().serf()
-                    && channel.remoteAddress() instanceof InetSocketAddress peer
-                    && channels.resources().settings().rules.reaches(Endpoints.toAddress(peer))) {
+            if (driver.wire().serf()) {
                 decoder.allowLinks();
             }
         }
@@ -263,12 +268,15 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             } catch (WireException e) {
                 heard = true;
                 traffic.count(Traffic.Kind.STREAMS_IN_MALFORMED);
-                mismatch.onDropped("stream", channel.remoteAddress(), e, System.nanoTime());
+                mismatch.onDropped("stream", channel.remoteAddress(), e);
                 reply(new StreamMessage.Refusal(String.valueOf(e.getMessage())));
                 return;
             }
             ByteBuffer link = decoder.link();
-            if (link != null) {
+            if (link != null && !admitsLink()) {
+                heard = true;
+                reply(new StreamMessage.Refusal("this address is in no allowed network"));
+            } else if (link != null) {
                 LinkChannel.accept(channels, channel, link, this::becomeLink);
             } else if (request != null) {
                 heard = true;
@@ -284,6 +292,25 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
                     channel.close();
                 }
             }
+        }
+
+        /** Returns whether the link comes from an allowed network, and reports it otherwise. */
+        private boolean admitsLink() {
+            if (!(channel.remoteAddress() instanceof InetSocketAddress peer)) {
+                return false;
+            }
+            Address source = Endpoints.toAddress(peer);
+            if (channels.resources().settings().rules.reaches(source)) {
+                return true;
+            }
+            traffic.count(Traffic.Kind.STREAMS_IN_MALFORMED);
+            driver.conditions()
+                    .observe(
+                            ConditionKind.SOURCE_NOT_ALLOWED,
+                            "refused a connection for requests from " + source.host()
+                                    + ", which is in no allowed network",
+                            "if that is a sidecar or a NAT between members, allow its address too (allow_cidr)");
+            return false;
         }
 
         private Connection.Listener becomeLink(Connection connection) {

@@ -1,9 +1,11 @@
 package dev.hearsay.net;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Node;
 import dev.hearsay.node.NodeHost;
@@ -11,6 +13,7 @@ import dev.hearsay.node.link.Connection;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -66,5 +69,34 @@ class BrokenNodeTest {
             resources.release().join();
             runtime.close();
         }
+    }
+
+    @Test
+    void errorInATaskOfTheLoopFailsClosed() {
+        try (Nodes nodes = new Nodes()) {
+            NetCluster node = (NetCluster) nodes.start("a");
+            node.execute(() -> {
+                throw new NoClassDefFoundError("thrown on purpose by a test");
+            });
+            assertBroken(node, "on purpose");
+        }
+    }
+
+    @Test
+    void endOfTheLoopFailsClosedAndLaterCalls() throws Exception {
+        try (Nodes nodes = Nodes.onOneLoop()) {
+            Cluster node = nodes.cluster("n", 2).get(0);
+            node.request("n1", "hearsay.echo", new byte[1]).join();
+            var unused = nodes.loop().shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            assertBroken(node, "is broken");
+            assertThrows(ExecutionException.class, () -> node.tag("k", "v").get(20, TimeUnit.SECONDS));
+        }
+    }
+
+    private static void assertBroken(Cluster node, String reason) {
+        Exception failure =
+                assertThrows(ExecutionException.class, () -> node.closed().get(20, TimeUnit.SECONDS));
+        assertTrue(failure.getMessage().contains(reason), failure::toString);
+        assertEquals("broken", Conditions.of(node).current().get(0).name());
     }
 }

@@ -10,6 +10,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
@@ -98,6 +99,7 @@ class LinksOverSocketsTest {
         Nodes.join(inside, server);
         Nodes.join(client, inside);
         assertTrue(refusal().contains("does not admit this address"));
+        assertTrue(Conditions.of(server).current().toString().contains("for requests from 127.0.1.1"));
         assertEquals(0, Nodes.stat(server, "hearsay.links_opened"));
         assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
     }

@@ -15,7 +15,6 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
-import dev.hearsay.node.state.StateLog;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +43,7 @@ class StateLimitsTest {
 
     private final Nodes nodes = new Nodes();
     private final List<String> warnings = new CopyOnWriteArrayList<>();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(StateLog.class);
+    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.node");
 
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
@@ -154,7 +153,7 @@ class StateLimitsTest {
         Nodes.join(nodes.start(Nodes.builder("b").state(small)), again);
 
         assertEquals(20, map(again).size());
-        awaitWarning("node 'b' has no room for 'k");
+        awaitWarning("node 'b': has no room for 'k");
     }
 
     @Test

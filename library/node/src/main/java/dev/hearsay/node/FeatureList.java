@@ -1,6 +1,7 @@
 package dev.hearsay.node;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
@@ -26,13 +27,14 @@ import org.jspecify.annotations.Nullable;
 final class FeatureList {
     private FeatureList() {}
 
-    /** Lists the features, and starts none but the leases of a member that names voters. The other parameters are what single features need beyond the context. */
+    /** Lists the features, and starts none but the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
     static Features of(
             FeatureContext node,
             Connection.Dialer dialer,
             Supplier<CheckRunner> checks,
             @Nullable StateStore store,
-            Supplier<Map<String, String>> stats) {
+            Supplier<Map<String, String>> stats,
+            Supplier<String> version) {
         Features all = new Features(node);
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
@@ -43,6 +45,9 @@ final class FeatureList {
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        all.add(NodeConditions.class, context -> new NodeConditions(context, version))
+                .answers(NodeConditions::answer);
+        all.get(NodeConditions.class);
         if (!node.setup().voters().names().isEmpty()) {
             all.get(NodeLeases.class);
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -165,7 +166,17 @@ final class Features implements Feature {
 
     @Override
     public CompletableFuture<Void> stop() {
-        return CompletableFuture.allOf(Arrays.stream(running).map(Feature::stop).toArray(CompletableFuture<?>[]::new));
+        return CompletableFuture.allOf(
+                Arrays.stream(running).map(Features::stop).toArray(CompletableFuture<?>[]::new));
+    }
+
+    private static CompletableFuture<Void> stop(Feature feature) {
+        try {
+            return feature.stop();
+        } catch (RejectedExecutionException e) {
+            // The loop has died, and the feature's timers and connections with it.
+            return CompletableFuture.completedFuture(null);
+        }
     }
 
     /** Has the features hand over, one after the other, and then runs the action. */

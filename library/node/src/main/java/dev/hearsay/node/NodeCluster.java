@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
@@ -39,11 +40,10 @@ import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.partition.NodePartitions;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Members;
-import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.runtime.ReachAdvice;
 import dev.hearsay.node.runtime.Reading;
 import dev.hearsay.node.runtime.Readings;
 import dev.hearsay.node.serf.SerfLayer;
@@ -131,7 +131,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve);
 
-        this.features = FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats);
+        this.features =
+                FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
     }
 
@@ -171,6 +172,16 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Returns the figures of the driver's files, by name. Any thread. */
     protected Map<String, Long> kept() {
         return Collections.emptyMap();
+    }
+
+    /** Returns the release that the node reports to other members. Any thread. */
+    protected String version() {
+        return "simulated";
+    }
+
+    /** Joins through the addresses of former members, if they still belong to this cluster. */
+    public final CompletableFuture<JoinResult> rejoin(Collection<String> addresses) {
+        return joins.rejoin(addresses);
     }
 
     // ---- what applications see
@@ -388,7 +399,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     @Override
     public <T> T feature(Class<T> type) {
         String name = requireNonNull(type, "type is null").getSimpleName();
-        return onSerf(type, "there is no feature " + name + " on bare memberlist");
+        return type == Conditions.class
+                ? features.get(type)
+                : onSerf(type, "there is no feature " + name + " on bare memberlist");
     }
 
     /** Looks up a feature that needs Serf's layer. */
@@ -665,17 +678,14 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
             List<ListenerEvent> news = new ArrayList<>(events.size());
             for (Event event : events) {
                 onSaid(event);
-                if (event instanceof Event.ReachChanged changed) {
-                    ReachAdvice.tell(name(), changed, driver.snapshot().live());
-                }
+
                 IncomingQuery query = serf.on(event);
                 if (query != null || ListenerEvent.concerns(event)) {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
                     tell(news);
                     shutdown.onLeft();
-                } else if (event instanceof Event.MergeRefused refused) {
-                    Mismatch.refused(name(), refused);
+
                 } else {
                     onUpper(event);
                 }
@@ -693,6 +703,10 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
+            if (cause != null) {
+                driver.conditions()
+                        .raiseQuietly(ConditionKind.BROKEN, String.valueOf(cause.getMessage()), "restart the process");
+            }
             CompletableFuture<Void> stopped = features.stop();
             promises.close();
             onStop().thenCombine(stopped, (a, b) -> b)

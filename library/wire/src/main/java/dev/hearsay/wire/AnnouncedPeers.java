@@ -10,7 +10,7 @@ public final class AnnouncedPeers implements Peers {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final int REMEMBERED = 64;
 
-    private record Decoded(Bytes meta, Trailer trailer) {}
+    private record Decoded(Bytes meta, Trailer trailer, String datacenter) {}
 
     /**
      * A cache by the hash of the metadata. A node asks for each packet, and most members have equal metadata. A race
@@ -20,22 +20,27 @@ public final class AnnouncedPeers implements Peers {
 
     @Override
     public boolean can(Member member, Ability ability) {
-        return trailer(member.meta()).capabilities().contains(capability(ability));
+        return decode(member.meta()).trailer.capabilities().contains(capability(ability));
     }
 
     @Override
     public long restartNanos(Bytes meta) {
-        return trailer(meta).restartSeconds() * NANOS_PER_SECOND;
+        return decode(meta).trailer.restartSeconds() * NANOS_PER_SECOND;
     }
 
-    private Trailer trailer(Bytes meta) {
+    @Override
+    public String datacenter(Bytes meta) {
+        return decode(meta).datacenter;
+    }
+
+    private Decoded decode(Bytes meta) {
         int place = meta.hashCode() & (REMEMBERED - 1);
         Decoded decoded = remembered[place];
         if (decoded == null || !decoded.meta.equals(meta)) {
-            decoded = new Decoded(meta, Trailer.decode(meta));
+            decoded = new Decoded(meta, Trailer.decode(meta), Trailer.datacenter(meta));
             remembered[place] = decoded;
         }
-        return decoded.trailer;
+        return decoded;
     }
 
     private static Capability capability(Ability ability) {

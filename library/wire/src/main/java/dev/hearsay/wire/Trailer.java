@@ -17,7 +17,8 @@ import java.util.Set;
  * <p>There may be several such records. One of version 1 is a set of {@linkplain Capability capabilities}: a bit each,
  * the first byte and its lowest bit first; bits that mean nothing here are ignored. One of version 2 says that the
  * member stops and within how many seconds it will be back: 2 bytes, the highest first. One of version 3
- * has a digest of the voters that the member names: 4 bytes. A record of another version, or
+ * has a digest of the voters that the member names: 4 bytes. One of version 4 has the name of its datacenter, in
+ * ASCII. A record of another version, or
  * length, is skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded
  * one node at a time.
  *
@@ -39,6 +40,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int RESTART_BYTES = 2;
     private static final int VOTERS_VERSION = 3;
     private static final int VOTERS_BYTES = 4;
+    private static final int DATACENTER_VERSION = 4;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -70,7 +72,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                 read(meta, body, end, found);
             } else if (version == RESTART_VERSION && end - body == RESTART_BYTES) {
                 restart = Math.min(u16(meta, body), MAX_RESTART_SECONDS);
-            } else if (version != VOTERS_VERSION || end - body != VOTERS_BYTES) {
+            } else if (version != DATACENTER_VERSION && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)) {
                 skipped++;
             }
             at = end;
@@ -109,6 +111,41 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return 0;
     }
 
+    /** Returns the metadata with a datacenter's name, or unchanged if the name is empty or the tags leave no room for it. */
+    public static Bytes announceDatacenter(Bytes meta, String datacenter) {
+        Bytes name = Bytes.of(datacenter);
+        int size = meta.length() + HEADER + name.length();
+        if (datacenter.isEmpty() || size > Limits.META_BYTES) {
+            return meta;
+        }
+        byte[] marked = Arrays.copyOf(meta.toArray(), size);
+        header(marked, meta.length(), DATACENTER_VERSION).octets(name);
+        return Bytes.adopt(marked);
+    }
+
+    /** Returns the datacenter that a member announces; empty for none. Never throws. */
+    public static String datacenter(Bytes meta) {
+        int at = Tags.end(meta);
+        while (at + HEADER <= meta.length() && u16(meta, at) == MAGIC) {
+            int end = at + HEADER + u8(meta, at + 3);
+            if (u8(meta, at + 2) == DATACENTER_VERSION && end <= meta.length()) {
+                return Bytes.adopt(Arrays.copyOfRange(meta.toArray(), at + HEADER, end))
+                        .text();
+            }
+            at = end;
+        }
+        return "";
+    }
+
+    /** Writes the header of a record that fills the rest of the array. */
+    private static RawWriter header(byte[] meta, int at, int version) {
+        RawWriter out = new RawWriter(meta, at);
+        out.u16(MAGIC);
+        out.octet(version);
+        out.octet(meta.length - at - HEADER);
+        return out;
+    }
+
     private static Bytes append(Bytes meta, String what, int version, int length, int value) {
         int size = meta.length() + HEADER + length;
         if (size > Limits.META_BYTES) {
@@ -117,11 +154,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                     + Limits.META_BYTES + " (memberlist's limit for metadata)");
         }
         byte[] marked = Arrays.copyOf(meta.toArray(), size);
-        RawWriter out = new RawWriter(marked, meta.length());
-        out.u16(MAGIC);
-        out.octet(version);
-        out.octet(length);
-        out.fixed(value, length);
+        header(marked, meta.length(), version).fixed(value, length);
         return Bytes.adopt(marked);
     }
 

@@ -145,7 +145,17 @@ class TrailerTest {
             meta[0] = (byte) 0xFF;
         }
         Trailer trailer = Trailer.decode(Bytes.of(meta));
+        assertTrue(Trailer.datacenter(Bytes.of(meta)).length() <= meta.length);
         assertTrue(ALL.containsAll(trailer.capabilities()), trailer::toString);
+    }
+
+    @Test
+    void datacenterIsARecordOfVersionFour() {
+        Bytes meta = Trailer.announceDatacenter(bytes(WEB), "eu");
+        assertEquals(bytes(WEB + "485304026575"), meta);
+        assertEquals("eu", Trailer.datacenter(Trailer.announceRestart(meta, 1)));
+        assertEquals(0, Trailer.decode(meta).skipped());
+        assertEquals("", Trailer.datacenter(bytes(WEB + "4853040265")));
     }
 
     @Provide
@@ -156,7 +166,7 @@ class TrailerTest {
     /** Records of later versions. */
     @Provide
     Arbitrary<List<byte[]>> others() {
-        Arbitrary<Integer> versions = Arbitraries.integers().between(3, 255);
+        Arbitrary<Integer> versions = Arbitraries.integers().between(5, 255);
         Arbitrary<byte[]> bodies = Arbitraries.bytes().array(byte[].class).ofMaxSize(30);
         return Combinators.combine(versions, bodies)
                 .as((version, body) -> {

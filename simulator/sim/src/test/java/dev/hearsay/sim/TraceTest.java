@@ -45,7 +45,7 @@ class TraceTest {
     void a_fixed_story_has_the_expected_hash_on_every_jvm() {
         Simulation sim = story(Simulation.of(8).seed(5));
         assertEquals(
-                "b15410ea00122520",
+                "d3ae4ce48a27e96c",
                 Long.toHexString(sim.traceHash()),
                 () -> sim.totals().toString());
     }

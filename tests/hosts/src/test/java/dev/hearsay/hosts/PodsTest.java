@@ -66,7 +66,7 @@ class PodsTest {
             ProcessOnHost second = application(b);
             first.awaitLog("shared [a]");
             // A node warns after 30 s.
-            first.awaitLog("none of its seeds has answered");
+            first.awaitLog("none of its seeds has let it join");
 
             network.publish(a, b);
 

@@ -54,8 +54,8 @@ final class BackupTransfer {
         long writeTo(OutputStream to) throws IOException, RpcException;
     }
 
-    int export(StateClient state) throws IOException {
-        long entries = save(state::export);
+    int export(StateClient state, boolean force) throws IOException {
+        long entries = save(force ? state::exportForced : state::export);
         report(Map.of("entries", entries), "Exported " + count(entries));
         return 0;
     }

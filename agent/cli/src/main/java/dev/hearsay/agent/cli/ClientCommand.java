@@ -63,6 +63,7 @@ abstract class ClientCommand extends PlainCommand {
             return 1;
         }
         try (agent) {
+            agent.warnOn(err);
             return run(agent);
         } catch (IOException | RpcException e) {
             err.println("Error " + doing() + ": " + PlainText.block(String.valueOf(e.getMessage())));

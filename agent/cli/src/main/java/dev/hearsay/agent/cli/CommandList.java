@@ -136,6 +136,9 @@ final class CommandList {
             return new TasksCommand(out, err);
         }
         group("Diagnostics:");
+        if (is("doctor", "Asks all members what is wrong, and prints the remedies")) {
+            return new DoctorCommand(out, err);
+        }
         if (is("monitor", "Follows the agent's log and events")) {
             return new MonitorCommand(out, err);
         }

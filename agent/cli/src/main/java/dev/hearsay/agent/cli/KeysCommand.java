@@ -4,6 +4,7 @@ import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.rpc.KeyReply;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import picocli.CommandLine.Option;
             "",
             "Changes the encryption keys of all members while they run. Members encrypt with one key and accept all they have. To "
                     + "replace a key, install the new one, use it, and remove the old one; go on only when a step has succeeded "
-                    + "on all members. Each step may be repeated.",
+                    + "on all members. Each step may be repeated. With - as KEY, the key comes from standard input and stays out of the process list.",
             ""
         },
         footer = {
@@ -30,11 +31,15 @@ import picocli.CommandLine.Option;
             "Examples:",
             "  KEY=$(hearsay keygen)",
             "  hearsay keys -install=$KEY && hearsay keys -use=$KEY && hearsay keys -remove=$OLD",
+            "  hearsay keys -install=- < new.key",
             "  hearsay keys -list",
             "",
             "It exits with 1 if a member reports an error or does not answer."
         })
 final class KeysCommand extends ClientCommand {
+    /** Far more than a key in any encoding. */
+    private static final int MAX_INPUT_BYTES = 4096;
+
     @Option(names = "-install", paramLabel = "KEY", description = "Makes all members accept this key.")
     private String installFlag = "";
 
@@ -62,6 +67,25 @@ final class KeysCommand extends ClientCommand {
                 + (listFlag ? 1 : 0);
         if (given != 1) {
             throw new UsageException("exactly one of -install, -use, -remove and -list must be given, not " + given);
+        }
+        installFlag = key(installFlag);
+        useFlag = key(useFlag);
+        removeFlag = key(removeFlag);
+    }
+
+    private static String key(String flag) throws UsageException {
+        if (!flag.equals("-")) {
+            return flag;
+        }
+        try {
+            String key =
+                    UnicodeText.decode(System.in.readNBytes(MAX_INPUT_BYTES)).strip();
+            if (key.isEmpty()) {
+                throw new UsageException("standard input is empty: it must have a key, as keygen prints it");
+            }
+            return key;
+        } catch (IOException e) {
+            throw new UsageException("standard input cannot be read as text: it must have a key, as keygen prints it");
         }
     }
 
@@ -109,6 +133,8 @@ final class KeysCommand extends ClientCommand {
     private int report(KeyReply reply, String success, String failure) {
         if (reply.error().isEmpty()) {
             out.println(success);
+            new TreeMap<>(reply.messages())
+                    .forEach((member, message) -> err.println(PlainText.line("Warning: " + member + ": " + message)));
             return 0;
         }
         List<List<String>> rows = new ArrayList<>();

@@ -103,17 +103,15 @@ final class SetCommand extends ValueCommand {
     }
 
     private int list(StateClient state, String set) throws IOException, RpcException {
-        List<Object> elements = new ArrayList<>();
+        ListPrinter list = new ListPrinter(out, json, object("set", set, "elements", List.of()));
         state.list(StateType.SET, set, item -> {
             if (json) {
-                elements.add(value(item.bytes("Key")));
+                list.element(value(item.bytes("Key")));
             } else {
                 out.println(cell(item.bytes("Key")));
             }
         });
-        if (json) {
-            out.println(GoJson.show(object("set", set, "elements", elements)));
-        }
+        list.finish();
         return 0;
     }
 }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "   or: hearsay state delete [options] KEY",
             "   or: hearsay state watch [-type TYPE] [-name NAME] [options]",
             "   or: hearsay state stats [options]",
-            "   or: hearsay state export [options] FILE",
+            "   or: hearsay state export [-force] [options] FILE",
             "   or: hearsay state import [-keep-existing] [options] FILE"
         },
         description = {
@@ -87,6 +87,11 @@ final class StateCommand extends ValueCommand {
     @Option(names = "-keep-existing", description = "With import: only adds what is missing, and overwrites no value.")
     private boolean keepExistingFlag;
 
+    @Option(
+            names = "-force",
+            description = "With export: saves the state even if the agent is cut off from its cluster.")
+    private boolean forceFlag;
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -108,6 +113,7 @@ final class StateCommand extends ValueCommand {
         only("-type", !typeFlag.isEmpty(), "list", "watch");
         only("-name", !nameFlag.isEmpty(), "watch");
         only("-keep-existing", keepExistingFlag, "import");
+        only("-force", forceFlag, "export");
         fileOnly("put");
         if (verb().equals("export") || verb().equals("import")) {
             BackupTransfer.check(arg(0));
@@ -142,7 +148,7 @@ final class StateCommand extends ValueCommand {
                         state.unsay(key).changed(),
                         "the agent's member did not say '" + ValueText.cell(key) + "'");
             case "watch" -> new StateWatch(out, err, json, base64Flag).run(agent, type, nameFlag);
-            case "export" -> new BackupTransfer(out, err, json, arg(0)).export(state);
+            case "export" -> new BackupTransfer(out, err, json, arg(0)).export(state, forceFlag);
             case "import" ->
                 new BackupTransfer(out, err, json, arg(0))
                         .importFrom(state, keepExistingFlag ? Existing.KEEP : Existing.OVERWRITE);
@@ -159,18 +165,20 @@ final class StateCommand extends ValueCommand {
     }
 
     private int list(StateClient state) throws IOException, RpcException {
-        List<List<String>> rows = new ArrayList<>();
-        List<Object> collections = new ArrayList<>();
+        ListPrinter list = new ListPrinter(out, json, Map.of("collections", List.of()));
         state.list(type, "", item -> {
             boolean counter = item.has("Number");
             Map<String, Object> each = new LinkedHashMap<>();
             each.put("type", item.text("Type"));
             each.put("name", item.text("Name"));
             each.put(counter ? "value" : "count", item.number(counter ? "Number" : "Count"));
-            collections.add(each);
-            rows.add(List.of(item.text("Type"), ValueText.cell(item.text("Name")), amount(item)));
+            if (json) {
+                list.element(each);
+            } else {
+                list.row(item.text("Type"), ValueText.cell(item.text("Name")), amount(item));
+            }
         });
-        show(rows, Map.of("collections", collections));
+        list.finish();
         return 0;
     }
 

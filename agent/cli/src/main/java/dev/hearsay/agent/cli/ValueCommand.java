@@ -16,7 +16,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -152,16 +151,15 @@ abstract class ValueCommand extends SharedCommand {
      */
     final int showEntries(StateClient state, StateType type, String name, String nameField, String listField)
             throws IOException, RpcException {
-        List<List<String>> rows = new ArrayList<>();
-        List<Object> entries = new ArrayList<>();
+        ListPrinter list = new ListPrinter(out, json, object(nameField, name, listField, List.of()));
         state.list(type, name, item -> {
             if (json) {
-                entries.add(entry(item.bytes("Key"), item.bytes("Value")));
+                list.element(entry(item.bytes("Key"), item.bytes("Value")));
             } else {
-                rows.add(List.of(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value"))));
+                list.row(ValueText.cell(item.bytes("Key"), false), cell(item.bytes("Value")));
             }
         });
-        show(rows, object(nameField, name, listField, entries));
+        list.finish();
         return 0;
     }
 

@@ -16,6 +16,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -58,6 +59,24 @@ public final class AgentSettings {
             }
         }
         return new AgentSettings(changed, written, warnings);
+    }
+
+    /** Returns the keys of the settings that differ in the others, and that only a restart changes. */
+    public List<String> needingRestart(AgentSettings others) {
+        return Stream.of(Setting.values())
+                .filter(setting -> !setting.row().reloaded && !setting.key().isEmpty())
+                // Keys change at run time, so the caller compares them with the node's.
+                .filter(setting -> setting != Setting.ENCRYPT)
+                .filter(setting -> setting.kind() != Kind.DEFINITIONS
+                        && !Objects.equals(values.get(setting), others.values.get(setting)))
+                .map(Setting::key)
+                .toList();
+    }
+
+    /** Returns whether other machines can send commands without a secret. */
+    public boolean isRpcOpen() {
+        return !has(Setting.RPC_AUTH)
+                && !address(Setting.RPC_ADDR).resolved().getAddress().isLoopbackAddress();
     }
 
     /** Returns the addresses in use that {@link Setting#HTTP_TOKEN} protects. */

@@ -69,7 +69,7 @@ public record EffectiveSetting(String name, String value, String from) {
                 case TOMBSTONE_TIMEOUT -> time(settings.config().reapLeftAfterNanos());
                 case CONSUL_ADDR, DNS_ADDR ->
                     settings.has(setting) ? settings.address(setting).toString() : null;
-                case SNAPSHOT, STATE_FILE, SERVICES_FILE ->
+                case SNAPSHOT, STATE_FILE, ROTATED_KEYS_FILE, SERVICES_FILE ->
                     settings.has(setting) ? settings.file(setting).toString() : null;
                 case STATE_RATE -> String.valueOf(settings.state().bytesPerSecond());
                 case ENABLE_COMPRESSION -> String.valueOf(settings.on(setting));
@@ -85,7 +85,8 @@ public record EffectiveSetting(String name, String value, String from) {
         private Setting decisive(Setting setting) {
             return switch (setting) {
                 case BIND -> sources.last(Setting.IFACE) == null ? setting : Setting.IFACE;
-                case SNAPSHOT, STATE_FILE -> sources.last(setting) == null ? Setting.DATA_DIR : setting;
+                case SNAPSHOT, STATE_FILE, ROTATED_KEYS_FILE ->
+                    sources.last(setting) == null ? Setting.DATA_DIR : setting;
                 case STATE_RATE -> sources.last(setting) == null ? Setting.PROFILE : setting;
                 case ENABLE_COMPRESSION -> {
                     RawValue disabled = sources.last(Setting.DISABLE_COMPRESSION);

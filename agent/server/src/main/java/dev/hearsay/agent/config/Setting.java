@@ -19,6 +19,7 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
@@ -191,8 +192,15 @@ public enum Setting {
             .orOff()
             .flag("-dns-addr", "HOST:PORT|off", "Where to answer DNS for services, usually 127.0.0.1:8600.")),
     DATACENTER(text("datacenter", "dc1")
-            .as(Setting::datacenter)
-            .flag("-datacenter", "NAME", "The cluster's name in Consul's API and in DNS.")),
+            .as(DatacenterName::parse)
+            .flag(
+                    "-datacenter",
+                    "NAME",
+                    "The cluster's name in Consul's API and in DNS. Agents that set different ones do not join.")),
+    ALLOW_MIXED_DATACENTERS(onOff("allow_mixed_datacenters", false)
+            .flag(
+                    "-allow-mixed-datacenters",
+                    "Joins agents of other datacenters, and shares their keys and services.")),
     DNS_DOMAIN(text("domain", "consul")
             .as(Setting::domain)
             .flag("-domain", "NAME", "The DNS domain, as in web.service.consul.")),
@@ -225,7 +233,7 @@ public enum Setting {
             file("").flag(
                             "-data-dir",
                             "DIR",
-                            "Keeps snapshot, shared state and services in this directory, unless their own flags say otherwise.")),
+                            "Keeps snapshot, shared state, services and keys in this directory, unless their own flags say otherwise.")),
     SNAPSHOT(file("snapshot_path")
             .flag(
                     "-snapshot",
@@ -276,6 +284,8 @@ public enum Setting {
     STATE_FILE(file("state_file")
             .flag("-state-file", "FILE", "Saves shared state in this file.")
             .example("/var/lib/hearsay/state")),
+    STATE_SYNC(onOff("state_sync", false)
+            .flag("-state-sync", "Answers a write only after fsync, so that it survives a power cut.")),
     STATE_MODE(choice("state_mode", "push-then-pull", "push-then-pull|push-pull|push|pull")
             .flag("-state-mode", "How changes of shared state spread.")),
     STATE_FANOUT(number("state_fanout", "4", 1, 32)
@@ -319,6 +329,12 @@ public enum Setting {
                     "Keys as a JSON list, the one that encrypts first; all decrypt. Rewritten when a command changes "
                             + "keys. Not with -encrypt.")
             .example("/var/lib/hearsay/keyring.json")),
+    ROTATED_KEYS_FILE(file("rotated_keys_file")
+            .flag(
+                    "-rotated-keys-file",
+                    "FILE",
+                    "With -encrypt: keeps keys that a command changes, for the next start. Default: in the data folder.")
+            .example("/var/lib/hearsay/hearsay.keys")),
     VERIFY_INCOMING(onOff("encrypt_verify_incoming", true)
             .flag(
                     "-encrypt-verify-incoming",
@@ -421,14 +437,6 @@ public enum Setting {
     private static String label(String text) {
         new WireConfig.Builder().label(text);
         return text;
-    }
-
-    /** Parses one DNS label into lower case. */
-    private static String datacenter(String text) {
-        if (!text.matches("[\\w-]{1,63}")) {
-            throw new IllegalArgumentException("write 1 to 63 letters, digits, - and _, as dc1");
-        }
-        return text.toLowerCase(Locale.ROOT);
     }
 
     /** Parses a domain into lower case without a final dot. The limit leaves room for the labels before it. */

@@ -109,7 +109,7 @@ final class SettingsBuilder {
         mistakes.check(this::bind, Setting.BIND, Setting.IFACE);
         mistakes.check(this::tags, Setting.TAGS, Setting.ROLE, Setting.TAGS_FILE);
         mistakes.check(this::keys, Setting.ENCRYPT, Setting.KEYRING_FILE);
-        mistakes.check(() -> resolve(Setting.RPC_ADDR), Setting.RPC_ADDR);
+        mistakes.check(this::rpc, Setting.RPC_ADDR);
         mistakes.check(this::http, Setting.HTTP_ADDR, Setting.CONSUL_ADDR, Setting.HTTP_TOKEN, Setting.HTTP_TOKEN_FILE);
         if (settings.has(Setting.DNS_ADDR)) {
             mistakes.check(() -> resolve(Setting.DNS_ADDR), Setting.DNS_ADDR);
@@ -120,6 +120,12 @@ final class SettingsBuilder {
         dataDir();
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
+        if (settings.on(Setting.STATE_SYNC) && !settings.has(Setting.STATE_FILE)) {
+            warnings.add("Warning: " + origin(Setting.STATE_SYNC) + " has no effect without -data-dir or -state-file");
+        }
+        if (!settings.isDefault(Setting.ROTATED_KEYS_FILE) && !hasFixedKey()) {
+            warnings.add("Warning: " + origin(Setting.ROTATED_KEYS_FILE) + " has no effect without -encrypt");
+        }
         if (settings.on(Setting.REJOIN) && !settings.has(Setting.SNAPSHOT)) {
             warnings.add("Warning: 'RejoinAfterLeave' enabled without snapshot file");
         }
@@ -132,6 +138,18 @@ final class SettingsBuilder {
             values.put(Setting.RESTART_TIME, grace);
         }
         return settings;
+    }
+
+    private boolean hasFixedKey() {
+        return settings.has(Setting.ENCRYPT) && !settings.has(Setting.KEYRING_FILE);
+    }
+
+    private void rpc() throws ConfigException {
+        resolve(Setting.RPC_ADDR);
+        if (settings.isRpcOpen()) {
+            warnings.add("Warning: anyone who reaches RPC at " + settings.address(Setting.RPC_ADDR)
+                    + " can control this agent and read its keys: set rpc_auth, or use a loopback address");
+        }
     }
 
     /**
@@ -175,6 +193,11 @@ final class SettingsBuilder {
     private void dataDir() {
         if (settings.has(Setting.DATA_DIR)) {
             values.putIfAbsent(Setting.SNAPSHOT, settings.file(Setting.DATA_DIR).resolve("hearsay.snapshot"));
+            if (hasFixedKey()) {
+                values.putIfAbsent(
+                        Setting.ROTATED_KEYS_FILE,
+                        settings.file(Setting.DATA_DIR).resolve("hearsay.keys"));
+            }
             if (settings.on(Setting.STATE)) {
                 values.putIfAbsent(
                         Setting.STATE_FILE, settings.file(Setting.DATA_DIR).resolve("hearsay.state"));

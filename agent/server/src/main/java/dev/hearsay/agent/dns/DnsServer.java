@@ -1,6 +1,6 @@
 package dev.hearsay.agent.dns;
 
-import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.VitalThreads;
 import dev.hearsay.api.Cluster;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Answers DNS queries over UDP and TCP on one port. It has a thread of its own, so queries never wait on the node's loop or delay it. */
@@ -23,8 +24,10 @@ public final class DnsServer implements AutoCloseable {
     private final EventLoopGroup loop;
     private final InetSocketAddress address;
     private final DnsFigures figures;
+    private final AtomicBoolean closed;
 
-    private DnsServer(EventLoopGroup loop, InetSocketAddress address, DnsFigures figures) {
+    private DnsServer(EventLoopGroup loop, InetSocketAddress address, DnsFigures figures, AtomicBoolean closed) {
+        this.closed = closed;
         this.loop = loop;
         this.address = address;
         this.figures = figures;
@@ -41,7 +44,9 @@ public final class DnsServer implements AutoCloseable {
             throws IOException {
         DnsFigures figures = new DnsFigures();
         Responder responder = new Responder(new Zone(cluster, naming), ready, figures);
-        EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, DaemonThreads.named("dns"), NioIoHandler.newFactory());
+        AtomicBoolean closed = new AtomicBoolean();
+        EventLoopGroup loop =
+                new MultiThreadIoEventLoopGroup(1, VitalThreads.named("dns", closed::get), NioIoHandler.newFactory());
         ServerBootstrap tcp = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
@@ -54,10 +59,10 @@ public final class DnsServer implements AutoCloseable {
                         .bind();
             }
             if (bound.isSuccess()) {
-                return new DnsServer(loop, (InetSocketAddress) listener.localAddress(), figures);
+                return new DnsServer(loop, (InetSocketAddress) listener.localAddress(), figures, closed);
             }
             if (at.getPort() != 0 || attempt == FREE_PORT_ATTEMPTS) {
-                stop(loop);
+                stop(loop, closed);
                 throw new IOException(bound.cause().getMessage(), bound.cause());
             }
             var unused = listener.close();
@@ -77,10 +82,11 @@ public final class DnsServer implements AutoCloseable {
     /** Closes the sockets and all connections. */
     @Override
     public void close() {
-        stop(loop);
+        stop(loop, closed);
     }
 
-    private static void stop(EventLoopGroup loop) {
+    private static void stop(EventLoopGroup loop, AtomicBoolean closed) {
+        closed.set(true);
         loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(5, TimeUnit.SECONDS);
     }
 }

@@ -2,7 +2,7 @@ package dev.hearsay.agent.log;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.VitalThreads;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Supplier;
@@ -65,7 +65,7 @@ final class LogQueue {
                 offer(line);
             }
         });
-        writer = DaemonThreads.start(threadName, write);
+        writer = VitalThreads.start(threadName, write);
     }
 
     /** Closes the queue, and gives the writer {@value #DRAIN_MILLIS} ms for the remaining lines. */

@@ -6,6 +6,7 @@ import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.state.EntriesView;
 import dev.hearsay.node.state.KeyText;
 import java.time.Duration;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class StateService {
+    private static final int PAGE_ITEMS = 256;
+
     private final Cluster cluster;
 
     public StateService(Cluster cluster) {
@@ -73,12 +76,34 @@ public final class StateService {
         };
     }
 
+    /** Returns the items of a map, a set or a member's facts whose keys have the prefix. It reads one page at a time. */
+    public static Stream<StateView.Item> items(StateView view, StateType type, String collection, Bytes prefix) {
+        // Each page of facts costs as much as all of them.
+        int limit = type == StateType.FACT ? Integer.MAX_VALUE : PAGE_ITEMS;
+        return Stream.iterate(
+                        view.page(type, collection, prefix, null, limit),
+                        page -> !page.isEmpty(),
+                        page -> page.size() < limit
+                                ? List.of()
+                                : view.page(
+                                        type,
+                                        collection,
+                                        prefix,
+                                        page.get(limit - 1).key(),
+                                        limit))
+                .flatMap(List::stream);
+    }
+
+    /** Returns the names of the collections of a type, in order. */
+    public static Stream<String> names(StateView view, StateType type) {
+        return view instanceof EntriesView entries ? entries.eachName(type) : view.names(type).stream();
+    }
+
     /** Returns how many facts, keys, elements or values there are in a collection; a counter has one. */
     public static int size(StateView view, StateType type, String collection) {
         return switch (type) {
             case FACT, MAP, SET ->
-                view.page(type, collection, Bytes.EMPTY, null, Integer.MAX_VALUE)
-                        .size();
+                (int) items(view, type, collection, Bytes.EMPTY).count();
             case REGISTER -> view.register(collection).size();
             case COUNTER -> 1;
         };

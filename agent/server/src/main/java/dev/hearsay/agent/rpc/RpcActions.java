@@ -5,6 +5,7 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.LeasesBody;
+import dev.hearsay.agent.remote.Doctor;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
@@ -80,6 +81,7 @@ final class RpcActions {
             case REQUEST -> done(new RpcMessages(cluster).request(body));
             case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
+            case DOCTOR -> done(map("JSON", Json.bytes(Doctor.examine(cluster))));
             case LEASES -> done(leases());
             case MODELS_LIST -> done(new RpcModels(cluster).list(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));

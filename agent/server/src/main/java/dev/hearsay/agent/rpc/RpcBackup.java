@@ -16,7 +16,7 @@ import java.util.concurrent.CompletionException;
  * <table>
  *   <caption>Commands</caption>
  *   <tr><th>command</th><th>fields</th><th>replies</th></tr>
- *   <tr><td>{@code state-export}</td><td>none</td>
+ *   <tr><td>{@code state-export}, {@code state-export-forced}</td><td>none</td>
  *     <td>{@code Data} and {@code More} for each part; then {@code Entries}</td></tr>
  *   <tr><td>{@code state-import}</td><td>{@code KeepExisting}</td>
  *     <td>{@code More} each time the agent wants a part. The client answers with a body without a header, whose {@code Data} is empty at
@@ -42,9 +42,10 @@ final class RpcBackup {
         this.replies = replies;
     }
 
-    void export() throws RpcException, IOException {
+    void export(boolean force) throws RpcException, IOException {
         try {
-            replies.send(map("Entries", backup.exportTo(replies.download()), "More", false));
+            replies.send(
+                    map("Entries", (force ? backup.forced() : backup).exportTo(replies.download()), "More", false));
         } catch (IllegalStateException e) {
             throw new RpcException(String.valueOf(e.getMessage()));
         }

@@ -2,11 +2,13 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.PlainText;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.core.coordinate.Coordinate;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayDeque;
@@ -42,6 +44,7 @@ public final class RpcClient implements AutoCloseable {
     private final Deque<RpcMap> early = new ArrayDeque<>();
     private String joining = "";
     private long seq = 1;
+    private @Nullable PrintStream warnings;
 
     private RpcClient(Socket socket) throws IOException {
         this.socket = socket;
@@ -130,6 +133,16 @@ public final class RpcClient implements AutoCloseable {
     /** Marks a failed member as left. With {@code prune}, it is forgotten at once. */
     public void forceLeave(String name, boolean prune) throws IOException, RpcException {
         call(RpcCommand.FORCE_LEAVE, map("Node", name, "Prune", prune));
+    }
+
+    /** Prints the agent's first warning there, such as that it is cut off. */
+    public void warnOn(PrintStream err) {
+        warnings = err;
+    }
+
+    /** Has the agent examine all members, and returns the findings as JSON. */
+    public byte[] doctor() throws IOException, RpcException {
+        return call(RpcCommand.DOCTOR, map()).bytes("JSON");
     }
 
     /** Returns the agent's metrics, as maps by section. */
@@ -278,6 +291,7 @@ public final class RpcClient implements AutoCloseable {
     private KeyReply keys(RpcCommand command, Map<String, @Nullable Object> body) throws IOException, RpcException {
         long wanted = send(command, body);
         RpcMap header = answer(wanted);
+        showWarning(header);
         String error = header.text("Error");
         if (error.startsWith("Authentication") || error.startsWith("Malformed")) {
             // An error of the session, not of the command: it comes without a body.
@@ -323,6 +337,9 @@ public final class RpcClient implements AutoCloseable {
     synchronized long send(RpcCommand command, Map<String, @Nullable Object> body) throws IOException {
         long number = seq++;
         Map<String, @Nullable Object> header = map("Command", command.wireName(), "Seq", number);
+        if (warnings != null && command.readsCluster()) {
+            header.put("Warnings", true);
+        }
         RpcEncoder.write(socket.getOutputStream(), header, command.hasRequestBody() ? body : null);
         return number;
     }
@@ -344,7 +361,15 @@ public final class RpcClient implements AutoCloseable {
         return map;
     }
 
-    private static void refuseError(RpcMap header) throws RpcException {
+    private void showWarning(RpcMap header) {
+        if (warnings != null && header.has("Warning")) {
+            warnings.println("Warning: " + PlainText.line(header.text("Warning")));
+            warnings = null;
+        }
+    }
+
+    private void refuseError(RpcMap header) throws RpcException {
+        showWarning(header);
         if (!header.text("Error").isEmpty()) {
             throw new RpcException(header.text("Error"));
         }

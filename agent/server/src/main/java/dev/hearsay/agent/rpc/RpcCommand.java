@@ -38,6 +38,7 @@ enum RpcCommand {
     STATE_WRITE("state-write", true, true),
     STATE_WATCH("state-watch", true, false),
     STATE_EXPORT("state-export", false, true),
+    STATE_EXPORT_FORCED("state-export-forced", false, true),
     STATE_IMPORT("state-import", true, true),
     REQUEST("request", true, true),
     TOPIC_PUBLISH("topic-publish", true, false),
@@ -48,6 +49,7 @@ enum RpcCommand {
     LOCK_RELEASE("lock-release", false, false),
     LOCK_PROBLEM("lock-problem", false, true),
     LEASES("leases", false, true),
+    DOCTOR("doctor", false, true),
     MODELS_LIST("models-list", true, true),
     MODELS_FETCH("models-fetch", true, true),
     SERVICES_LIST("services-list", true, true),
@@ -90,6 +92,29 @@ enum RpcCommand {
     /** Returns whether a reply carries a body. */
     boolean hasReplyBody() {
         return replyBody;
+    }
+
+    /** Returns whether it reads what the agent knows of its cluster. */
+    boolean readsCluster() {
+        return switch (this) {
+            case MEMBERS,
+                    MEMBERS_FILTERED,
+                    QUERY,
+                    LIST_KEYS,
+                    GET_COORDINATE,
+                    STATE_GET,
+                    STATE_LIST,
+                    STATE_WATCH,
+                    STATE_EXPORT_FORCED,
+                    TOPIC_FOLLOW,
+                    TOPIC_SUBSCRIBERS,
+                    LEASES,
+                    MODELS_LIST,
+                    MODELS_FETCH,
+                    SERVICES_LIST,
+                    SERVICES_WATCH -> true;
+            default -> false;
+        };
     }
 
     /** Returns what follows the header of an error reply, or null if nothing does. */

@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.NamedCounters;
+import dev.hearsay.agent.VitalThreads;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
@@ -62,6 +63,11 @@ public final class RpcServer implements AutoCloseable {
             return "";
         }
 
+        /** Returns whether the agent is cut off from its cluster. */
+        default boolean isCutOff() {
+            return false;
+        }
+
         /** Returns the agent's own metrics, by name. */
         default Map<String, ?> figures() {
             return Map.of();
@@ -105,7 +111,7 @@ public final class RpcServer implements AutoCloseable {
         Figures figures = new Figures();
         RpcState state = new RpcState(cluster, figures);
         RpcServer server = new RpcServer(listener, new Context(cluster, log, authKey, host, figures, state));
-        DaemonThreads.start("rpc-accept", server::accept);
+        VitalThreads.start("rpc-accept", server::accept);
         return server;
     }
 

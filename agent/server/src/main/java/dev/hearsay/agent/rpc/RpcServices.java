@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.agent.remote.MappedList;
 import dev.hearsay.agent.service.CheckDefinition;
 import dev.hearsay.agent.service.ServiceDefinitions;
 import dev.hearsay.api.service.CheckState;
@@ -39,12 +40,14 @@ final class RpcServices {
 
     Map<String, @Nullable Object> list(String name) {
         List<String> names = name.isEmpty() ? services.names() : List.of(name);
+        List<ServiceInstance> instances = names.stream()
+                .flatMap(each -> services.allInstances(each).stream())
+                .toList();
         return map(
                 "Instances",
-                names.stream()
-                        .flatMap(each -> services.allInstances(each).stream())
-                        .map(instance -> instance(instance, instance.status().text()))
-                        .toList());
+                new MappedList<>(
+                        instances,
+                        instance -> instance(instance, instance.status().text())));
     }
 
     static Map<String, @Nullable Object> instance(ServiceInstance instance, String status) {

@@ -41,6 +41,9 @@ final class RpcSession {
     private boolean greeted;
     private boolean trusted;
 
+    /** Whether the last request has asked for warnings. Serf's clients get only the fields that they know. */
+    private volatile boolean takesWarnings;
+
     RpcSession(Socket socket, RpcServer.Context context) {
         this.socket = socket;
         this.context = context;
@@ -109,6 +112,7 @@ final class RpcSession {
             return true;
         }
         try {
+            takesWarnings = header.flag("Warnings");
             JoinCheck.apply(command, body, context.host());
             carryOut(command, seq, body, decoder);
         } catch (RpcException e) {
@@ -135,8 +139,8 @@ final class RpcSession {
             case STREAM -> begin(subscriptions.stream(seq, body), seq);
             case MONITOR -> begin(subscriptions.monitor(seq, body), seq);
             case STATE_LIST -> context.state().list(new StateRequest(body), part -> reply(seq, "", part));
-            case STATE_EXPORT ->
-                context.state().backup(part -> reply(seq, "", part)).export();
+            case STATE_EXPORT, STATE_EXPORT_FORCED ->
+                context.state().backup(part -> reply(seq, "", part)).export(command == RpcCommand.STATE_EXPORT_FORCED);
             case STATE_IMPORT ->
                 context.state().backup(part -> reply(seq, "", part)).importFrom(body, () -> nextPart(decoder));
             case STATE_WATCH -> begin(subscriptions.watchState(seq, body), seq);
@@ -214,6 +218,7 @@ final class RpcSession {
             throw new RpcException("Handshake already performed");
         }
         greeted = true;
+
         socket.setSoTimeout(0);
     }
 
@@ -228,6 +233,9 @@ final class RpcSession {
 
     private void reply(long seq, String error, @Nullable Map<String, @Nullable Object> body) throws IOException {
         Map<String, @Nullable Object> header = map("Error", error, "Seq", seq);
+        if (takesWarnings && context.host().isCutOff()) {
+            header.put("Warning", "the agent is cut off from its cluster, so its answer may be incomplete or stale");
+        }
         OutputStream out = socket.getOutputStream();
         synchronized (out) {
             RpcEncoder.write(out, header, body);

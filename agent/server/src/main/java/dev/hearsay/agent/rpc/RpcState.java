@@ -13,7 +13,6 @@ import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.node.state.KeyText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
@@ -23,7 +22,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
@@ -63,7 +61,7 @@ import org.jspecify.annotations.Nullable;
  * are dropped, told as {@code Gap} and counted as {@code rpc_events_dropped}.
  */
 final class RpcState {
-    /** Most lists under way at a time, all clients together: each holds what it lists in memory until the client has read it. */
+    /** Most lists under way at a time, all clients together: each holds a snapshot until the client has read it. */
     static final int MAX_LISTS = 16;
     /** Most items in one part of a list. */
     static final int PART_ITEMS = 1000;
@@ -176,20 +174,19 @@ final class RpcState {
         if (name.isEmpty()) {
             return Stream.of(StateType.values())
                     .filter(each -> type == null || each == type)
-                    .flatMap(each -> view.names(each).stream().map(of -> collection(view, each, of)));
+                    .map(each -> StateService.names(view, each).map(of -> collection(view, each, of)))
+                    // An iterator over a flatMap would buffer all collections of a type.
+                    .reduce(Stream.empty(), Stream::concat);
         }
         return switch (request.neededType()) {
-            case FACT -> entries(view.facts(name));
-            case MAP -> entries(view.map(name));
-            case SET -> view.set(name).stream().map(each -> map("Key", each));
+            case FACT, MAP ->
+                StateService.items(view, request.neededType(), name, Bytes.EMPTY)
+                        .map(item -> map("Key", item.key(), "Value", item.value()));
+            case SET ->
+                StateService.items(view, StateType.SET, name, Bytes.EMPTY).map(item -> map("Key", item.key()));
             case REGISTER -> view.register(name).stream().map(each -> map("Value", each));
             case COUNTER -> throw StateRequest.invalid("Type", "a counter has no items: state-get has it");
         };
-    }
-
-    private static Stream<Map<String, @Nullable Object>> entries(SortedMap<String, byte[]> values) {
-        return values.entrySet().stream()
-                .map(each -> map("Key", KeyText.bytes(each.getKey()).toArray(), "Value", each.getValue()));
     }
 
     private static Map<String, @Nullable Object> collection(StateView view, StateType type, String name) {
@@ -203,6 +200,8 @@ final class RpcState {
         int bytes = 0;
         while (items.hasNext() && part.size() < PART_ITEMS && bytes < PART_BYTES) {
             Map<String, @Nullable Object> item = items.next();
+            // Only here, because the stream buffers a page.
+            item.replaceAll((name, value) -> value instanceof Bytes shared ? shared.toArray() : value);
             part.add(item);
             for (Object value : item.values()) {
                 bytes +=

@@ -145,6 +145,11 @@ public final class StateClient {
         return agent.download(RpcCommand.STATE_EXPORT, map(), to).number("Entries");
     }
 
+    /** Exports even if the agent is cut off from its cluster. */
+    public long exportForced(OutputStream to) throws IOException, RpcException {
+        return agent.download(RpcCommand.STATE_EXPORT_FORCED, map(), to).number("Entries");
+    }
+
     /**
      * Sends a backup, and waits until the agent has imported it.
      *

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hearsay.node.file.FileLocks;
+import dev.hearsay.node.file.PrivateFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -68,8 +68,12 @@ public final class Journal implements AutoCloseable {
         if (text.stream().allMatch(String::isBlank)) {
             return;
         }
-        checkHeader(parse(text.get(0)));
         List<String> damage = new ArrayList<>();
+        if (text.size() == 1 && text.get(0).chars().allMatch(each -> each == 0)) {
+            damage.add("line 1, which has only zeros, as after a power cut");
+        } else {
+            checkHeader(parse(text.get(0)));
+        }
         // What follows the last line feed was never acknowledged.
         for (int i = 1; i < text.size() - 1; i++) {
             JsonNode line = parse(text.get(i));
@@ -174,8 +178,7 @@ public final class Journal implements AutoCloseable {
     /** The lock has a file of its own, because the journal's file gets replaced. */
     private void claim() throws IOException {
         if (lock == null) {
-            FileChannel channel =
-                    FileChannel.open(sibling(".lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            FileChannel channel = PrivateFiles.open(sibling(".lock"));
             if (!tryLock(channel)) {
                 channel.close();
                 throw new IOException("another agent uses it. Give each a file of its own");

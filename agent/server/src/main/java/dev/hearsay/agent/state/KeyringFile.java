@@ -42,7 +42,7 @@ public final class KeyringFile implements KeyringStore {
         replaced.replace(json.getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static Keyring keyring(JsonParser parser) throws IOException {
+    static Keyring keyring(JsonParser parser) throws IOException {
         List<GossipKey> keys = new ArrayList<>();
         if (parser.nextToken() != JsonToken.START_ARRAY) {
             throw new IOException("it must be a JSON list of keys, [\"...\"]");

@@ -1,7 +1,10 @@
 package dev.hearsay.spring.actuator;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Condition;
+import dev.hearsay.api.Conditions;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** A node is up while it runs. Being alone is a detail: a probe that failed on it would restart healthy instances. */
@@ -9,6 +12,7 @@ record NodeHealth(String status, Map<String, Object> details) {
     static NodeHealth of(Cluster cluster) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("name", cluster.self().name());
+        details.put("conditions", conditions(cluster));
         if (cluster.closed().isDone()) {
             return new NodeHealth("DOWN", details);
         }
@@ -19,5 +23,16 @@ record NodeHealth(String status, Map<String, Object> details) {
                         .count());
         details.put("reach", cluster.stats().getOrDefault("hearsay.reach", "unknown"));
         return new NodeHealth("UP", details);
+    }
+
+    private static List<Map<String, Object>> conditions(Cluster cluster) {
+        try {
+            return Conditions.of(cluster).current().stream()
+                    .map(Condition::toMap)
+                    .toList();
+        } catch (UnsupportedOperationException e) {
+            // The application's own bean may wrap the node.
+            return List.of();
+        }
     }
 }

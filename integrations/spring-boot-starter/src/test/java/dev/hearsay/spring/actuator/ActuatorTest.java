@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -23,6 +24,7 @@ class ActuatorTest {
             HealthIndicator indicator = context.getBean(HealthIndicator.class);
             assertEquals("UP", indicator.health().getStatus().getCode());
             assertEquals(1L, indicator.health().getDetails().get("liveMembers"));
+            assertEquals(List.of(), indicator.health().getDetails().get("conditions"));
 
             context.getBean(Cluster.class).close();
             context.getBean(Cluster.class).closed().join();

@@ -17,6 +17,7 @@ public final class FigureMeters {
     /** Figures that go up and down. Every other one only grows while the node runs. */
     public static final Set<String> GAUGES = Set.of(
             "claims_held",
+            "conditions",
             "encrypted",
             "event_queue",
             "event_time",
@@ -46,6 +47,8 @@ public final class FigureMeters {
             "state_fetching",
             "state_future_tombstones",
             "state_live",
+            "state_max_bytes",
+            "state_max_entries",
             "state_store_bytes",
             "state_store_pending",
             "state_telling",
@@ -57,6 +60,7 @@ public final class FigureMeters {
 
     private static final String OURS = "hearsay.";
     private static final String DROPPED = "dropped_";
+    private static final String CONDITION = "condition_";
     private static final String MILLIS = "_ms";
 
     /** Micrometer does not announce a scrape. Reads within this time count as one. */
@@ -95,6 +99,11 @@ public final class FigureMeters {
             String shown = millis ? name.substring(0, name.length() - MILLIS.length()) + "_seconds" : name;
             Gauge.builder(OURS + shown, values, from -> value(from, name) / (millis ? 1000 : 1))
                     .description("'" + name + "' of hearsay info")
+                    .register(registry);
+        } else if (name.startsWith(CONDITION)) {
+            Gauge.builder(OURS + "condition", values, from -> value(from, name))
+                    .description("1 while the node has the condition")
+                    .tag("name", name.substring(CONDITION.length()))
                     .register(registry);
         } else if (name.startsWith(DROPPED)) {
             FunctionCounter.builder(OURS + "packets.rejected", values, from -> value(from, name))

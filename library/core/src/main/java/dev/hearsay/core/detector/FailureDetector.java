@@ -19,6 +19,7 @@ import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.membership.Suspicions;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Probes one member each protocol period (SWIM, section 3.1): pings it; if it stays silent, asks k others to ping it
@@ -284,6 +285,12 @@ public final class FailureDetector implements Suspicions.Prober {
     /** Ends a probe that the target has answered over the stream. */
     public void onStreamAck(StreamMessage.StreamAck ack, long now, Outbox out) {
         answered(ack.sequence(), now, out);
+    }
+
+    /** Returns the member that the open probe of that number is for; null if there is none. */
+    public @Nullable Member target(int number) {
+        Probe probe = probes.find(number);
+        return probe == null ? null : probe.target();
     }
 
     /**

@@ -63,9 +63,15 @@ public final class PingResponder {
         this.roundTrips = new RoundTrips(node.config());
     }
 
+    /** Returns whether a ping names another member than this node. */
+    public boolean isMisdirected(Message.Ping ping) {
+        return !ping.target().isEmpty()
+                && !ping.target().equals(membership.self().name());
+    }
+
     /** Answers a ping. */
     public void onPing(Address from, Message.Ping ping, Outbox out) {
-        if (!ping.target().isEmpty() && !ping.target().equals(membership.self().name())) {
+        if (isMisdirected(ping)) {
             counters.count(Counter.PINGS_MISDIRECTED);
             return;
         }
@@ -96,7 +102,7 @@ public final class PingResponder {
 
     /** Answers a ping over a stream, unless it is for another member. */
     public void onStreamPing(long stream, Message.Ping ping, Outbox out) {
-        if (!ping.target().isEmpty() && !ping.target().equals(membership.self().name())) {
+        if (isMisdirected(ping)) {
             counters.count(Counter.PINGS_MISDIRECTED);
             return;
         }

@@ -9,6 +9,7 @@ import dev.hearsay.core.Sizes;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.membership.Peers;
 import dev.hearsay.core.membership.Sampling;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,14 +28,28 @@ public final class Gossip {
     private final Sizes sizes;
     private final Prng random;
     private final String self;
+    private final Peers peers;
 
     /** Whether a tick is scheduled. */
     private boolean ticking;
 
     private long tickedAt;
 
+    /** Gossips among members that announce no restarts. */
     public Gossip(
             String self, Config config, MemberTable table, Dissemination dissemination, Sizes sizes, Prng random) {
+        this(self, config, table, dissemination, sizes, Peers.PLAIN, random);
+    }
+
+    public Gossip(
+            String self,
+            Config config,
+            MemberTable table,
+            Dissemination dissemination,
+            Sizes sizes,
+            Peers peers,
+            Prng random) {
+        this.peers = peers;
         this.self = self;
         this.config = config;
         this.table = table;
@@ -98,11 +113,15 @@ public final class Gossip {
         boolean sent = false;
         for (Member member : targets(now)) {
             List<Message> parts = new ArrayList<>();
-            dissemination.take(budget(filledBytes()), urgent, parts);
+            int reserved = mayBeReplaced(member) ? sizes.of(addressee(member)) + sizes.perPart() : 0;
+            dissemination.take(budget(filledBytes()) - reserved, urgent, parts);
+            if (parts.isEmpty() && reserved > 0) {
+                continue;
+            }
             if (parts.isEmpty()) {
                 return sent;
             }
-            send(member.address(), parts, out);
+            sendTo(member, parts, out);
             sent = true;
         }
         return sent;
@@ -138,7 +157,7 @@ public final class Gossip {
         List<Member> members =
                 Sampling.pickLive(table, MAIL, random, m -> !m.name().equals(self));
         for (Member member : members) {
-            out.send(member.address(), message);
+            sendTo(member, List.of(message), out);
         }
         return members.size();
     }
@@ -152,7 +171,7 @@ public final class Gossip {
         for (int i = 0; i < table.live(); i++) {
             Member member = table.at(i);
             if (!member.name().equals(self)) {
-                out.send(member.address(), message);
+                sendTo(member, List.of(message), out);
             }
         }
     }
@@ -197,6 +216,30 @@ public final class Gossip {
         parts.add(message);
         dissemination.take(budget(packetBytes) - sizes.of(message) - sizes.perPart(), false, parts);
         return parts;
+    }
+
+    /**
+     * Sends news to a member. Another cluster may have the address of one that is gone, and would merge with ours once it
+     * heard of a live member. A ping in front names the addressee, so that any other node drops the packet.
+     */
+    private void sendTo(Member member, List<Message> parts, Outbox out) {
+        if (!mayBeReplaced(member) || parts.stream().noneMatch(part -> part instanceof Message.Alive)) {
+            send(member.address(), parts, out);
+            return;
+        }
+        List<Message> addressed = new ArrayList<>(parts);
+        addressed.add(0, addressee(member));
+        if (sizes.packet(packet(addressed)) <= config.packetBytes()) {
+            send(member.address(), addressed, out);
+        }
+    }
+
+    private boolean mayBeReplaced(Member member) {
+        return !member.claimed().live() || peers.restartNanos(member.meta()) > 0;
+    }
+
+    private static Message addressee(Member member) {
+        return new Message.Ping(0, member.name(), "", null);
     }
 
     private static void send(Address to, List<Message> parts, Outbox out) {

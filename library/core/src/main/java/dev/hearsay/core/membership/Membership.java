@@ -36,6 +36,7 @@ public final class Membership {
     final FlapDamping damping;
     private final Suspicions suspicions;
     private final Restarts restarts;
+    private final ClusterBoundary boundary;
 
     private Member self;
     /**
@@ -53,6 +54,7 @@ public final class Membership {
         this.counters = node.counters();
         this.damping = new FlapDamping(node.config());
         this.restarts = new Restarts(node.peers());
+        this.boundary = new ClusterBoundary(node);
         this.suspicions = new Suspicions(node, this, damping, restarts, rumors);
         this.rumors = rumors;
         this.intents = intents;
@@ -100,6 +102,11 @@ public final class Membership {
         return suspicions;
     }
 
+    /** Returns what tells this cluster from others. */
+    public ClusterBoundary boundary() {
+        return boundary;
+    }
+
     /** Returns the record of announced restarts. */
     public Restarts restarts() {
         return restarts;
@@ -126,6 +133,13 @@ public final class Membership {
 
     /** Handles such news in a packet. */
     public void onAlive(Address from, Message.Alive news, long now, Outbox out) {
+        Event.MergeRefused foreign =
+                node.peers().datacenter(news.meta()).isEmpty() ? null : boundary.checkDatacenter(List.of(claim(news)));
+        if (foreign != null) {
+            counters.count(Counter.ADMISSIONS_REFUSED);
+            out.emit(foreign);
+            return;
+        }
         onAlive(news, true, from.equals(news.address()), now, out);
     }
 

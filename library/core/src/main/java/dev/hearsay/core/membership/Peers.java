@@ -35,4 +35,9 @@ public interface Peers {
     default long restartNanos(Bytes meta) {
         return 0;
     }
+
+    /** Returns the datacenter that a member with that metadata announces; empty for none. */
+    default String datacenter(Bytes meta) {
+        return "";
+    }
 }

@@ -185,7 +185,7 @@ public final class SharedState {
         DeltaMutator mutator = mutator(now);
         List<Entry> entries =
                 write instanceof Write.Fact fact ? ownFacts.entries(fact, mutator) : mutator.entries(write);
-        refuseIfFull(entries);
+        refuseIfFull(entries, now, out);
         if (write instanceof Write.Fact fact) {
             ownFacts.wrote(fact, clock.latestMillis(now));
         }
@@ -198,12 +198,15 @@ public final class SharedState {
         return new DeltaMutator(context, merging, now);
     }
 
-    private void refuseIfFull(List<Entry> entries) {
+    private void refuseIfFull(List<Entry> entries, long now, Outbox out) {
         for (Entry entry : entries) {
-            if (!entry.deleted() && merging.full(entry, table.find(entry.id()))) {
+            if (!entry.deleted() && merging.full(entry, table.find(entry.id()), true)) {
+                counters.count(Counter.STATE_REFUSED_FULL);
+                out.emit(new Event.StateFull(entry));
                 throw new IllegalStateException("the shared state is full: " + table.size() + " entries with "
                         + table.bytes() + " bytes, of at most " + config.maxEntries() + " and " + config.maxBytes()
-                        + " (maxEntries and maxBytes, whose defaults follow the heap)");
+                        + " (maxEntries and maxBytes, whose defaults follow the heap). "
+                        + tombstones.whenRoomReturns(now));
             }
         }
     }
@@ -276,6 +279,14 @@ public final class SharedState {
             responder.onMoreCells(member, more, now, out);
         } else {
             counters.count(Counter.STATE_STRANGERS);
+        }
+    }
+
+    /** Handles a member that has answered a probe over a stream, and not in a packet. */
+    public void onStreamAck(String name, long now, Outbox out) {
+        Member member = config.enabled() ? partners.live(name) : null;
+        if (member != null) {
+            exchange.onStreamAck(member, now, out);
         }
     }
 

@@ -20,7 +20,8 @@ import java.time.Duration;
  *     bytes. Members whose acks show that they are in sync compare more rarely, and so do those in a flood of writes
  * @param bytesPerSecond the most bytes of entries that this node sends in all; default 8 MiB
  * @param peerBytesPerSecond the most bytes of entries that one member gets on request; default 4 MiB
- * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. A node on real sockets
+ * @param maxEntries how many entries there may be, tombstones included; default 1,000,000. Facts may exceed this
+ *     and {@code maxBytes} by a tenth. A node on real sockets
  *     lowers that default to one for each KiB of heap
  * @param maxBytes how many bytes all entries may take in memory; default 256 MiB. A node on real sockets lowers that
  *     default to a third of the heap

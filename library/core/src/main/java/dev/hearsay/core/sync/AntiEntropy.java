@@ -41,6 +41,10 @@ import org.jspecify.annotations.Nullable;
  *    |== delta =======&gt;|      on a second stream: the claims in the parts that differ
  *    |&lt;====== delta ===|      and those of the partner
  * </pre>
+ *
+ * <p>The address of a member that is gone may belong to another cluster by now. So an exchange with it begins with an
+ * empty push/pull, which every release of memberlist answers with its list and learns nothing from. The real one follows
+ * if that list belongs to this cluster.
  */
 public final class AntiEntropy {
     private final NodeContext node;
@@ -61,6 +65,8 @@ public final class AntiEntropy {
 
     /** The kind of an exchange's request, which its reply must have too. */
     private enum Kind {
+        /** An empty push/pull, which only asks who is there. */
+        INQUIRY,
         PUSH_PULL,
         DIGEST,
         DELTA
@@ -118,6 +124,11 @@ public final class AntiEntropy {
         begin(new PendingSync(join, seed, Kind.PUSH_PULL, replay), true, out);
     }
 
+    /** Joins as {@link #join} does, but only if whoever answers belongs to this cluster. */
+    public void rejoin(long join, Address address, boolean replay, Outbox out) {
+        ask(new PendingSync(join, address, Kind.INQUIRY, replay), new PushPull(false, List.of(), null), out);
+    }
+
     /** Begins the periodic exchange with a random live member. */
     public void onPushPullTick(Outbox out) {
         List<Member> partner =
@@ -136,7 +147,9 @@ public final class AntiEntropy {
         Address with = partner.get(0).address();
         boolean brief = !interval.young() && node.peers().can(partner.get(0), Peers.Ability.DIFFERENCES);
         out.schedule(interval.next(brief), new Timer.PushPullTick());
-        if (brief) {
+        if (membership.restarts().announced(partner.get(0).meta())) {
+            rejoin(NO_JOIN, with, true, out);
+        } else if (brief) {
             ask(PendingSync.periodic(with, Kind.DIGEST), digests.brief(), out);
         } else {
             begin(PendingSync.periodic(with, Kind.PUSH_PULL), false, out);
@@ -164,7 +177,7 @@ public final class AntiEntropy {
             return;
         }
         Member chosen = table.at(table.live() + random.below(failed));
-        begin(PendingSync.periodic(chosen.address(), Kind.PUSH_PULL), true, out);
+        rejoin(NO_JOIN, chosen.address(), true, out);
     }
 
     /**
@@ -172,6 +185,13 @@ public final class AntiEntropy {
      * so that it can see why from the versions.
      */
     public void onRequest(long stream, PushPull remote, long now, Outbox out) {
+        Event.MergeRefused foreign = membership.boundary().checkDatacenter(remote.claims());
+        if (foreign != null) {
+            counters.count(Counter.MERGES_REFUSED);
+            out.reply(stream, new StreamMessage.Refusal(foreign.reason()));
+            out.emit(foreign);
+            return;
+        }
         Claim stranger = stranger(remote.claims(), null);
         if (stranger != null) {
             out.reply(stream, local(remote.join()));
@@ -204,6 +224,17 @@ public final class AntiEntropy {
             }
             return;
         }
+        Event.MergeRefused foreign = checkCluster(exchange, remote.claims());
+        if (foreign != null) {
+            counters.count(Counter.MERGES_REFUSED);
+            out.emit(foreign);
+            failed(exchange, StreamFailure.REJECTED, foreign.reason(), out);
+            return;
+        }
+        if (exchange.kind == Kind.INQUIRY) {
+            begin(new PendingSync(exchange.join, exchange.with, Kind.PUSH_PULL, exchange.replay), true, out);
+            return;
+        }
         String refusal = exchange.join != NO_JOIN ? refuseMerge(remote) : null;
         if (refusal != null) {
             out.emit(new Event.SeedFailed(exchange.join, StreamFailure.REJECTED, refusal));
@@ -218,10 +249,28 @@ public final class AntiEntropy {
         }
     }
 
+    /** Returns the refusal if the reply comes from another cluster, otherwise null. */
+    private Event.@Nullable MergeRefused checkCluster(PendingSync exchange, List<Claim> claims) {
+        Event.MergeRefused foreign = membership.boundary().checkDatacenter(claims);
+        if (foreign != null
+                || exchange.kind != Kind.INQUIRY
+                || membership.boundary().sharesMember(claims)) {
+            return foreign;
+        }
+        String name = "";
+        for (Claim claim : claims) {
+            if (claim.state().live() && claim.address().equals(exchange.with)) {
+                name = claim.node();
+            }
+        }
+        return new Event.MergeRefused(
+                name, exchange.with, "it answers at a member's address, but knows no member of this cluster");
+    }
+
     /** Ends and returns the exchange on that stream; null if there is none, or if the reply is of the wrong kind. */
     private @Nullable PendingSync answered(long stream, Kind kind, Outbox out) {
         PendingSync exchange = open.remove(stream);
-        if (exchange == null || exchange.kind == kind) {
+        if (exchange == null || exchange.kind == kind || (exchange.kind == Kind.INQUIRY && kind == Kind.PUSH_PULL)) {
             return exchange;
         }
         counters.count(Counter.STREAMS_UNEXPECTED);
@@ -313,14 +362,24 @@ public final class AntiEntropy {
     /** Answers a delta with this node's members in the same parts, and merges it. */
     public void onDeltaRequest(long stream, Delta remote, long now, Outbox out) {
         out.reply(stream, local(remote.parts()));
-        merge(remote.content(), now, out);
+        if (!looksForeign(remote)) {
+            merge(remote.content(), now, out);
+        }
     }
 
     /** Merges the reply to a delta. */
     public void onDeltaReply(long stream, Delta remote, long now, Outbox out) {
-        if (answered(stream, Kind.DELTA, out) != null) {
+        PendingSync exchange = answered(stream, Kind.DELTA, out);
+        if (exchange != null && looksForeign(remote)) {
+            // Only the whole list tells another datacenter from a mixed pool.
+            rejoin(NO_JOIN, exchange.with, true, out);
+        } else if (exchange != null) {
             merge(remote.content(), now, out);
         }
+    }
+
+    private boolean looksForeign(Delta delta) {
+        return membership.boundary().checkDatacenter(delta.content().claims()) != null;
     }
 
     private Delta local(Bytes parts) {

@@ -3,6 +3,7 @@ package dev.hearsay.net.snapshot;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.FileLocks;
 import dev.hearsay.node.file.Folders;
+import dev.hearsay.node.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -11,7 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,7 +158,7 @@ final class SnapshotLog implements AutoCloseable {
     }
 
     private static FileChannel open(Path path) throws IOException {
-        return FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+        return PrivateFiles.open(path);
     }
 
     private static void write(FileChannel to, byte[] bytes, long position) throws IOException {

@@ -2,6 +2,7 @@ package dev.hearsay.net.store;
 
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class DeletionReserve implements EntryStore {
         byte[] content = new byte[BYTES];
         new Random(BYTES).nextBytes(content);
         try {
+            PrivateFiles.open(file).close();
             Files.write(file, content);
         } catch (IOException e) {
             Files.deleteIfExists(file);

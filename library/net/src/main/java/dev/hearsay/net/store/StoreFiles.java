@@ -7,6 +7,7 @@ import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
 import dev.hearsay.node.file.AtomicFile;
 import dev.hearsay.node.file.Folders;
+import dev.hearsay.node.file.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -43,6 +44,7 @@ final class StoreFiles {
     static Opened open(Path file, boolean sync) {
         checkAccess(file);
         boolean there = Files.exists(file, LinkOption.NOFOLLOW_LINKS);
+        createIfMissing(file);
         try {
             MvStoreFile store = new MvStoreFile(file, sync);
             Kept kept = read(store);
@@ -61,6 +63,17 @@ final class StoreFiles {
             requireDamage(file, there, e);
             log.warn("state store {}: cannot be opened: {}", file, e.getMessage());
             return writeAnew(file, sync, new Kept(List.of(), Marks.NONE, 1));
+        }
+    }
+
+    /** Creates a missing file, whose mode MVStore would leave to the umask. */
+    private static void createIfMissing(Path file) {
+        try {
+            if (!Files.exists(file)) {
+                PrivateFiles.open(file).close();
+            }
+        } catch (IOException e) {
+            throw refused(file, DiskFault.describe(e), e);
         }
     }
 
@@ -124,6 +137,7 @@ final class StoreFiles {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
             Kept kept = damaged.with(EarlierVersion.entries(file, fresh));
+            createIfMissing(fresh);
             EntryStore copy = new MvStoreFile(fresh, true);
             try {
                 Map<EntryId, Optional<Entry>> all = new LinkedHashMap<>();

@@ -6,8 +6,11 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.net.store.EntryStore.Kept;
 import dev.hearsay.net.store.EntryStore.Marks;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.state.StateStore;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -52,8 +55,8 @@ public final class StoreWriter implements StateStore {
 
     private static final long FOR_EVER = Long.MAX_VALUE;
 
-    /** How many failed attempts share one line in the log. */
-    private static final int LINE_EACH = 60;
+    /** How often an idle writer checks that its file is still there. */
+    private static final long WATCH_NANOS = TimeUnit.SECONDS.toNanos(15);
 
     private static final Logger log = LoggerFactory.getLogger(StoreWriter.class);
 
@@ -61,6 +64,13 @@ public final class StoreWriter implements StateStore {
     private final EntryStore store;
     private volatile Kept kept;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+    /** Null for a store that is no file. Set before the thread starts, like the next. */
+    private @Nullable WatchedFile watched;
+
+    private boolean wasEmpty;
+    private volatile ConditionList conditions;
+    private volatile Consumer<Throwable> onBroken = broken -> {};
 
     /** Guards what follows. */
     private final Object lock = new Object();
@@ -81,8 +91,6 @@ public final class StoreWriter implements StateStore {
     private @Nullable IOException over;
 
     /** On the writing thread. */
-    private int failedInARow;
-
     private String lastFailure = "the thread that writes it has ended early";
 
     private boolean untidy;
@@ -95,6 +103,7 @@ public final class StoreWriter implements StateStore {
 
     StoreWriter(String name, EntryStore store, Kept kept) {
         this.name = name;
+        this.conditions = new ConditionList(name, System::nanoTime);
         this.store = store;
         this.kept = kept;
         this.synced = kept.marks().synced();
@@ -111,10 +120,55 @@ public final class StoreWriter implements StateStore {
      * @throws HearsayException if it is in use, may not be read or written, or is a newer version's
      */
     public static StoreWriter open(Path file, boolean sync, ThreadFactory threads) {
+        boolean wasEmpty = Files.isRegularFile(file) && file.toFile().length() == 0;
         StoreFiles.Opened opened = StoreFiles.open(file, sync);
         StoreWriter writer = new StoreWriter(file.toString(), new DeletionReserve(opened.store(), file), opened.kept());
+        writer.watched = new WatchedFile(file);
+        writer.wasEmpty = wasEmpty;
         writer.start(threads);
         return writer;
+    }
+
+    /**
+     * Reports what was wrong with the file when it was opened, and later faults as they occur.
+     *
+     * @param broken hears why the writer's thread has died
+     */
+    public void reportTo(ConditionList list, Consumer<Throwable> broken) {
+        conditions = list;
+        onBroken = broken;
+        if (wasEmpty || kept.damaged() > 0) {
+            list.raise(
+                    ConditionKind.STORE_DAMAGED,
+                    "the state store " + name + " was " + (wasEmpty ? "an empty file" : "damaged") + " at the start",
+                    "check the disk, and import a backup if no other member has the entries. A restart clears this");
+        }
+        if (watched != null && watched.isWorldReadable()) {
+            list.raise(
+                    ConditionKind.STORE_EXPOSED,
+                    "the mode of the state store " + name + " lets every user read it",
+                    "restrict it with chmod 600");
+        }
+    }
+
+    /** Updates the conditions of the file, and returns whether it has lost its name. */
+    private boolean checkMissing() {
+        if (watched == null) {
+            return false;
+        }
+        if (conditions.has(ConditionKind.STORE_EXPOSED) && !watched.isWorldReadable()) {
+            conditions.clear(ConditionKind.STORE_EXPOSED);
+        }
+        boolean missing = watched.isMissing();
+        if (missing) {
+            conditions.raise(
+                    ConditionKind.STORE_MISSING,
+                    "the state store " + name + " was deleted or replaced, so nothing is saved",
+                    "export the state unless another member has it, and then restart this node");
+        } else {
+            conditions.clear(ConditionKind.STORE_MISSING);
+        }
+        return missing;
     }
 
     /** Starts the thread. */
@@ -259,6 +313,7 @@ public final class StoreWriter implements StateStore {
         } catch (RuntimeException | Error e) {
             log.error("state store {}: its writer has failed, and no further change is saved", name, e);
             end(new IOException("the thread that writes the state store " + name + " has failed", e));
+            onBroken.accept(e);
         } finally {
             store.close();
             ended.complete(null);
@@ -291,7 +346,7 @@ public final class StoreWriter implements StateStore {
         synchronized (lock) {
             long since = System.nanoTime();
             for (long left = left(since); left > 0; left = left(since)) {
-                lock.wait(left == FOR_EVER ? 0 : TimeUnit.NANOSECONDS.toMillis(left) + 1);
+                lock.wait(TimeUnit.NANOSECONDS.toMillis(left) + 1);
             }
             Batch batch =
                     new Batch(pending, Set.copyOf(refused), waiting, new Marks(replicas, synced, dropped), closing);
@@ -313,14 +368,18 @@ public final class StoreWriter implements StateStore {
         }
         long mark = synced == syncedWritten ? FOR_EVER : MARK_NANOS - (System.nanoTime() - markedAt);
         long tidy = untidy ? TimeUnit.MILLISECONDS.toNanos(TIDY_MILLIS) - (System.nanoTime() - tidiedAt) : FOR_EVER;
-        return Math.min(mark, tidy);
+        return Math.min(WATCH_NANOS - waited, Math.min(mark, tidy));
     }
 
     private void write(Batch batch) throws InterruptedException {
         @Nullable IOException failure = null;
+        boolean missing = checkMissing();
         boolean markDue = batch.last || System.nanoTime() - markedAt >= MARK_NANOS;
         if (!batch.changes.isEmpty() || (markDue && batch.marks.synced() != syncedWritten)) {
             try {
+                if (missing) {
+                    throw new IOException("the state store " + name + " was deleted or replaced");
+                }
                 store.write(batch.changes, batch.marks);
                 kept(batch);
             } catch (PartlyKept e) {
@@ -345,10 +404,7 @@ public final class StoreWriter implements StateStore {
     }
 
     private void kept(Batch batch) {
-        if (failedInARow > 0) {
-            log.info("state store {}: is written again", name);
-        }
-        failedInARow = 0;
+        conditions.clear(ConditionKind.STORE_FAILING);
         writes.addAndGet(batch.changes.size());
         synchronized (lock) {
             syncedWritten = batch.marks.synced();
@@ -371,13 +427,10 @@ public final class StoreWriter implements StateStore {
     private void retry(Batch batch, IOException failure) throws InterruptedException {
         failures.incrementAndGet();
         lastFailure = String.valueOf(failure.getMessage());
-        if (failedInARow++ % LINE_EACH == 0) {
-            log.warn(
-                    "state store {}: {} changes wait, as the disk refuses them: {}",
-                    name,
-                    batch.changes.size(),
-                    failure.getMessage());
-        }
+        conditions.raise(
+                ConditionKind.STORE_FAILING,
+                batch.changes.size() + " changes wait, as the disk refuses them (" + lastFailure + ")",
+                "free some space, or repair the disk. The node keeps trying");
         synchronized (lock) {
             Map<EntryId, Optional<Entry>> all = new LinkedHashMap<>(batch.changes);
             refused.addAll(batch.changes.keySet());

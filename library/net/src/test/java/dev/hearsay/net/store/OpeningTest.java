@@ -15,6 +15,7 @@ import dev.hearsay.net.store.EntryStore.Marks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -128,17 +129,19 @@ class OpeningTest {
         public static void main(String[] arguments) throws IOException {
             Path file = Path.of(arguments[0]);
             // Loads the classes, which takes descriptors, too.
-            Path other = file.resolveSibling("other");
-            StoreFiles.open(other, false).store().close();
-            Files.delete(other);
+            StoreFiles.open(file, false).store().close();
             DiskFault.describe(refused(file.getParent()));
+            DiskFault.describe(new FileSystemException("any"));
             List<InputStream> open = new ArrayList<>();
-            try {
-                while (true) {
-                    open.add(Files.newInputStream(Path.of("/dev/null")));
+            // A thread of the JVM may hold a descriptor for a moment, which is then free for the store.
+            for (int round = 0; round < 10; round++) {
+                try {
+                    while (true) {
+                        open.add(Files.newInputStream(Path.of("/dev/null")));
+                    }
+                } catch (IOException e) {
+                    say(file);
                 }
-            } catch (IOException e) {
-                say(file);
             }
             for (InputStream each : open) {
                 each.close();

@@ -10,6 +10,7 @@ import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param state whether and how state is shared; ignored on bare memberlist
  * @param messages the limits of requests and links
  * @param voters who votes on leases
+ * @param datacenter the name that the node announces; empty for none
  * @param bare whether the node runs on bare memberlist, without Serf
  * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
@@ -37,6 +39,7 @@ public record NodeSetup(
         StateConfig state,
         MessageConfig messages,
         Voters voters,
+        String datacenter,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,
@@ -48,6 +51,7 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        return voters.announce(Tags.encode(tags, Capability.ours(config, state)));
+        return Trailer.announceDatacenter(
+                voters.announce(Tags.encode(tags, Capability.ours(config, state))), datacenter);
     }
 }

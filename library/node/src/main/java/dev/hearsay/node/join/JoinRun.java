@@ -3,6 +3,8 @@ package dev.hearsay.node.join;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
 import java.time.Duration;
@@ -58,6 +60,7 @@ final class JoinRun {
 
     private boolean widening;
     private boolean over;
+    private boolean ownClusterOnly;
 
     /**
      * Prepares a join; {@link #start} begins it.
@@ -112,6 +115,11 @@ final class JoinRun {
                     .whenComplete((addresses, failure) -> loop.execute(() -> resolved(index, addresses, failure)));
         }
         finishIfComplete();
+    }
+
+    /** Refuses seeds that do not belong to this cluster. Call it before {@link #start}. */
+    void requireOwnCluster() {
+        ownClusterOnly = true;
     }
 
     /** Gives up what is still under way; {@code onDone} is not called any more. */
@@ -169,20 +177,21 @@ final class JoinRun {
         } else if (address.equals(loop.snapshot().self().address())) {
             results.get(index).set(slot, JoinResult.Seed.self(text, address.toString()));
         } else {
-            join(address, outcome -> answered(index, slot, address, outcome));
+            join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome));
         }
     }
 
-    private void join(Address address, Consumer<PendingJoins.Outcome> onOutcome) {
+    private void join(Address address, boolean verify, Consumer<PendingJoins.Outcome> onOutcome) {
         long[] number = new long[1];
-        number[0] = loop.join(address, replay, outcome -> {
+        Consumer<PendingJoins.Outcome> onDone = outcome -> {
             attempts.remove(number[0]);
             if (outcome.members() > 1) {
                 // An application looks up services right after its join. Only the seed is sure to know this node yet.
                 loop.execute(() -> loop.turn((node, now, out) -> node.state().compareWith(address, now, out)));
             }
             onOutcome.accept(outcome);
-        });
+        };
+        number[0] = verify ? loop.rejoin(address, replay, onDone) : loop.join(address, replay, onDone);
         attempts.add(number[0]);
     }
 
@@ -193,7 +202,7 @@ final class JoinRun {
         } else {
             new NameHolderCheck(
                             loop,
-                            this::join,
+                            (at, onOutcome) -> join(at, !at.equals(address), onOutcome),
                             () -> over,
                             address,
                             holder,
@@ -205,6 +214,13 @@ final class JoinRun {
     private void settle(int index, int slot, Address address, PendingJoins.Outcome outcome) {
         String text = seeds.get(index).text();
         boolean joined = outcome.error().isEmpty();
+        if (Mismatch.blamesKeys(outcome.error()) && loop.snapshot().live() <= 1) {
+            loop.conditions()
+                    .observe(
+                            ConditionKind.KEY_REFUSED,
+                            "cannot join " + address + ": " + outcome.error(),
+                            "restart this node with the cluster's present key");
+        }
         results.get(index)
                 .set(
                         slot,

@@ -39,10 +39,22 @@ public final class Joins {
 
     /** See {@link dev.hearsay.api.Cluster#join(Collection, boolean)}. */
     public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
+        return join(seeds, replay, false);
+    }
+
+    /** Joins through the addresses of former members, if they still belong to this cluster. */
+    public CompletableFuture<JoinResult> rejoin(Collection<String> addresses) {
+        return join(addresses, true, true);
+    }
+
+    private CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay, boolean former) {
         requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
         List<Seed> parsed = Seed.parse(seeds, setup.port());
         CompletableFuture<JoinResult> result = promises.make();
         JoinRun run = new JoinRun(loop, setup, parsed, replay, done -> promises.complete(result, done));
+        if (former) {
+            run.requireOwnCluster();
+        }
         var unused = result.whenComplete((done, failure) -> {
             if (failure != null) {
                 loop.execute(run::abandon);

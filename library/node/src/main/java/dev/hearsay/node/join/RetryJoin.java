@@ -4,8 +4,10 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PublishedView;
 import java.time.Duration;
@@ -53,7 +55,10 @@ final class RetryJoin {
     private long pauseEnds;
     private volatile boolean firstRound;
     private boolean reached;
-    private boolean told;
+
+    /** Whether the last round has raised the condition. */
+    private boolean cutOff;
+
     private long aloneSince;
     private long members = -1;
     private Set<Address> live = Collections.emptySet();
@@ -90,9 +95,12 @@ final class RetryJoin {
             }
             seeds = wanted;
             parsed = understood;
-            firstRound = true;
+            firstRound = !understood.isEmpty();
+            if (understood.isEmpty() && cutOff) {
+                loop.conditions().clear(ConditionKind.CUT_OFF);
+            }
+            cutOff = false;
             reached = false;
-            told = false;
             aloneSince = loop.nanoTime();
             ask();
         };
@@ -107,7 +115,6 @@ final class RetryJoin {
     void onChange() {
         if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
             aloneSince = loop.nanoTime();
-            told = false;
             pause(Seeds.WHILE_ALONE);
         }
     }
@@ -131,8 +138,8 @@ final class RetryJoin {
             return;
         }
         loop.publish();
-        firstRound = false;
         tell(result, before);
+        firstRound = false;
         reached |= result.contacted() > 0 || !alone();
         pause(!reached ? seeds.retry() : alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY);
         Consumer<? super JoinResult> listener = seeds.onAsked();
@@ -151,16 +158,27 @@ final class RetryJoin {
                             .toList(),
                     now);
         }
+        boolean wasCutOff = cutOff;
+        cutOff = alone() && !result.seeds().stream().allMatch(JoinResult.Seed::self);
         if (!alone()) {
             aloneSince = loop.nanoTime();
-            told = false;
-        } else if (!told && loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
-            told = true;
-            log.warn(
-                    "node '{}' is alone: none of its seeds has answered for {} s. It keeps trying. {}",
-                    name,
-                    Duration.ofNanos(loop.nanoTime() - aloneSince).toSeconds(),
-                    result.failures());
+        } else if (cutOff) {
+            reportCutOff(result);
+        } else if (wasCutOff && !reached) {
+            // Its seeds have turned out to be this node alone.
+            loop.conditions().clear(ConditionKind.CUT_OFF);
+        }
+    }
+
+    private void reportCutOff(JoinResult result) {
+        String detail = "it is alone, and none of its seeds has let it join (" + result.failures() + ")";
+        String remedy = "check the seeds and the network. It keeps trying";
+        boolean refused =
+                result.seeds().stream().anyMatch(seed -> seed.error().startsWith(StreamFailure.DENIED.text()));
+        if (refused || loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
+            loop.conditions().raise(ConditionKind.CUT_OFF, detail, remedy);
+        } else {
+            loop.conditions().raiseQuietly(ConditionKind.CUT_OFF, detail, remedy);
         }
     }
 

@@ -26,12 +26,15 @@ final class LeaseProtocol {
         this.claimant = new Claimant(self, table, roster, random);
     }
 
-    /** Takes the digest of the voters that a member names, or 0 for none. Returns whether it has begun to differ. */
-    boolean onVoters(String member, int digest) {
+    /** Takes the digest of the voters that a member names, or 0 for none. */
+    void onVoters(String member, int digest) {
         boolean differs = digest != 0 && voters.digest() != 0 && digest != voters.digest();
-        boolean changed = differs ? dissenters.add(member) : dissenters.remove(member);
+        if (differs) {
+            dissenters.add(member);
+        } else {
+            dissenters.remove(member);
+        }
         voter.disputed(!dissenters.isEmpty());
-        return differs && changed;
     }
 
     void onMessage(String from, LeaseMessage message, Time now, LeaseOutbox out) {

@@ -304,14 +304,7 @@ public final class NodeLeases implements Leases, HandsOver {
         boolean runs = member.claimed().live() && trailer.restartSeconds() == 0;
         machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
         // A member that has failed may run on beyond a split.
-        if (machines.onVoters(name, member.claimed() == MemberState.LEFT ? 0 : Trailer.voters(member.meta()))) {
-            log.warn(
-                    "{}: member '{}' names other voters than {}. No lease is granted or renewed until it names the same"
-                            + " or has left",
-                    context.name(),
-                    name,
-                    voters.names());
-        }
+        machines.onVoters(name, member.claimed() == MemberState.LEFT ? 0 : Trailer.voters(member.meta()));
     }
 
     @Override

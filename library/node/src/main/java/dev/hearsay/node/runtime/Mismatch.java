@@ -1,13 +1,11 @@
 package dev.hearsay.node.runtime;
 
-import dev.hearsay.core.Event;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.WireException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.EnumMap;
 import java.util.Locale;
-import java.util.Map;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,11 +22,15 @@ public final class Mismatch {
 
     private static final Logger log = LoggerFactory.getLogger(Mismatch.class);
 
-    private final String node;
-    private final Map<DropReason, LogLimit> limits = new EnumMap<>(DropReason.class);
+    private final ConditionList conditions;
 
-    public Mismatch(String node) {
-        this.node = node;
+    public Mismatch(ConditionList conditions) {
+        this.conditions = conditions;
+    }
+
+    /** Returns whether the explanation of a failed join blames the keys. */
+    public static boolean blamesKeys(String error) {
+        return Stream.of(KEYS_DIFFER, ONLY_THEY_ENCRYPT, ONLY_WE_ENCRYPT).anyMatch(error::contains);
     }
 
     /** Returns what is wrong with a reply, and what to do about it. */
@@ -51,34 +53,17 @@ public final class Mismatch {
         return reason;
     }
 
-    /** Logs dropped input: a mismatch as a rate-limited warning, and anything else for debugging. */
-    public void onDropped(String what, SocketAddress from, WireException e, long now) {
+    /** Reports dropped input: a mismatch as a condition, and anything else in the debug log. */
+    public void onDropped(String what, SocketAddress from, WireException e) {
         String hint = hint(e.reason());
         if (hint.isEmpty()) {
             log.debug("malformed {} from {}: {}", what, text(from), e.getMessage());
             return;
         }
-        LogLimit limit = limits.computeIfAbsent(e.reason(), reason -> new LogLimit());
-        if (limit.pass(now)) {
-            log.warn(
-                    "node '{}' dropped a {} from {}: {}; {}{}",
-                    node,
-                    what,
-                    text(from),
-                    e.getMessage(),
-                    hint,
-                    limit.takeHeldBack());
-        }
-    }
-
-    /** Logs that two clusters stay apart. */
-    public static void refused(String node, Event.MergeRefused refused) {
-        log.warn(
-                "node '{}' does not merge with the cluster of '{}' at {}: {}",
-                node,
-                refused.node(),
-                refused.address(),
-                refused.reason());
+        conditions.observe(
+                e.reason() == DropReason.WRONG_LABEL ? ConditionKind.LABEL_MISMATCH : ConditionKind.KEY_MISMATCH,
+                "dropped a " + what + " from " + text(from) + ": " + e.getMessage(),
+                hint);
     }
 
     private static String text(SocketAddress from) {

@@ -75,6 +75,12 @@ public interface NodeLoop {
     /** Joins through one address; returns the number of the join, for {@link #abandonJoin}. */
     long join(Address seed, boolean replay, Consumer<PendingJoins.Outcome> onDone);
 
+    /** Joins as {@link #join} does, but only if whoever answers belongs to this cluster. */
+    long rejoin(Address address, boolean replay, Consumer<PendingJoins.Outcome> onDone);
+
+    /** Returns the list of what is wrong with the node; any thread. */
+    ConditionList conditions();
+
     /** Forgets a join. */
     void abandonJoin(long join);
 

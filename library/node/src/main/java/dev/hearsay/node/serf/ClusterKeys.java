@@ -15,6 +15,7 @@ import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.KeyMessages;
@@ -53,6 +54,8 @@ final class ClusterKeys implements Keys {
     private static final String NO_KEYS = "Keyring is empty (encryption not enabled)";
 
     private static final String NO_KEYRING = "No keyring to modify (encryption not enabled)";
+
+    private static final String NOT_KEPT = "it does not save its keys, and will restart with the configured one";
 
     private final FeatureContext context;
     private final SerfLayer serf;
@@ -184,7 +187,7 @@ final class ClusterKeys implements Keys {
             }
         }
         log.info("node '{}' has done what {} wants", context.name(), query);
-        return new KeyMessages.Answer(List.of(), "", "", true);
+        return new KeyMessages.Answer(List.of(), store == null ? NOT_KEPT : "", "", true);
     }
 
     private void change(UnaryOperator<Keyring> step) throws IOException {
@@ -197,8 +200,24 @@ final class ClusterKeys implements Keys {
             changed[0] = step.apply(before);
             return wire.toBuilder().keyring(changed[0]).build();
         });
-        if (store != null) {
+        if (store == null) {
+            driver.conditions()
+                    .raise(
+                            ConditionKind.KEYS_NOT_KEPT,
+                            "its keys were changed, but " + NOT_KEPT,
+                            "configure the new key before its next start, and give it a data folder or a keyringStore");
+            return;
+        }
+        try {
             store.save(changed[0]);
+            driver.conditions().clear(ConditionKind.KEYS_NOT_KEPT);
+        } catch (IOException e) {
+            driver.conditions()
+                    .raise(
+                            ConditionKind.KEYS_NOT_KEPT,
+                            "its changed keys could not be saved: " + e.getMessage(),
+                            "repair that, and repeat the command");
+            throw e;
         }
     }
 

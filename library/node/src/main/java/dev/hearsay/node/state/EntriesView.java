@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The values of shared state at one time, computed from its entries. Immutable. */
@@ -149,6 +150,20 @@ public final class EntriesView implements StateView {
             size += visibleFacts(member).size();
         }
         return size;
+    }
+
+    /** Returns the {@link #names} of a type one by one, without collecting them. */
+    public Stream<String> eachName(StateType type) {
+        if (type == StateType.FACT) {
+            return names(type).stream();
+        }
+        int kind = type.kind();
+        return Stream.iterate(
+                        entries.ceilingKey(EntryId.first(kind, "")),
+                        id -> id != null && id.kind() == kind,
+                        id -> entries.ceilingKey(EntryId.behind(kind, id.collection())))
+                .map(EntryId::collection)
+                .filter(name -> size(kind, name) > 0);
     }
 
     /** Returns how many keys or elements a collection has. */

@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.file.AtomicFile;
+import dev.hearsay.node.runtime.ConditionKind;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -42,17 +43,33 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     private final FeatureContext context;
     private final NodeSharedState state;
-    private final AtomicBoolean importing = new AtomicBoolean();
+    private final AtomicBoolean importing;
+    private final boolean forced;
 
     NodeBackup(FeatureContext context, NodeSharedState state) {
+        this(context, state, new AtomicBoolean(), false);
+    }
+
+    private NodeBackup(FeatureContext context, NodeSharedState state, AtomicBoolean importing, boolean forced) {
+        this.importing = importing;
+        this.forced = forced;
         this.context = context;
         this.state = state;
+    }
+
+    @Override
+    public StateBackup forced() {
+        return new NodeBackup(context, state, importing, true);
     }
 
     @Override
     public long exportTo(OutputStream out) throws IOException {
         requireNonNull(out, "out is null");
         checkReady();
+        if (!forced && isCutOff()) {
+            throw new BackupNotNow(
+                    "this member is cut off from its cluster, so its state may be empty or stale: export from another member, or force the export");
+        }
         long wallMillis = wallMillis();
         BackupWriter backup = new BackupWriter(out, wallMillis);
         for (Entry entry : entries().values()) {
@@ -102,6 +119,11 @@ final class NodeBackup implements StateBackup, StateImport.Target {
             }
         });
         return result;
+    }
+
+    private boolean isCutOff() {
+        return (context.joining() && context.loop().snapshot().live() <= 1)
+                || context.loop().conditions().has(ConditionKind.CUT_OFF);
     }
 
     private void checkReady() {

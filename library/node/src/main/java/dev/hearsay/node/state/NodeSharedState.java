@@ -123,10 +123,10 @@ public final class NodeSharedState implements State, Feature {
         this.context = context;
         this.config = context.setup().state();
         this.nodeStats = nodeStats;
-        this.clock = new PoolClock(context.name(), context.loop());
+        this.clock = new PoolClock(context.loop());
         this.store = store;
         this.backup = new NodeBackup(context, this);
-        this.stateLog = new StateLog(context.name(), config);
+        this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
     }
 
     /** Sets what saves entries before they are dropped, and returns a sentence that says where. Call it before {@link #begin}. */
@@ -298,6 +298,7 @@ public final class NodeSharedState implements State, Feature {
             changed = false;
             entries.publish(core.slots());
             delays.publish();
+            stateLog.onSize(core.vitals());
         }
         if (!said.isEmpty()) {
             for (Watched watch : watches) {
@@ -468,6 +469,8 @@ public final class NodeSharedState implements State, Feature {
             dropped += each.dropped().get();
         }
         figures.put("state_listener_dropped", dropped);
+        figures.put("state_max_entries", (long) config.maxEntries());
+        figures.put("state_max_bytes", config.maxBytes());
         clock.addFigures(figures);
         Propagation delay = delays.snapshot();
         figures.put("state_delay_p50_ms", delay.quantile(0.5).toMillis());

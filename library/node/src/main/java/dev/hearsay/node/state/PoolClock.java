@@ -3,26 +3,21 @@ package dev.hearsay.node.state;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.WallTime;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Publishes the pool's time to all threads, and warns if this machine's clock is wrong. */
 final class PoolClock {
-    /** Logging configurations know the warning by this name. */
-    private static final Logger log = LoggerFactory.getLogger("dev.hearsay.node.state.ClockLog");
 
-    private final String node;
     private final NodeLoop loop;
     private volatile @Nullable WallTime time;
     private volatile long offsetMillis;
     private volatile long futureTombstones;
 
-    PoolClock(String node, NodeLoop loop) {
-        this.node = node;
+    PoolClock(NodeLoop loop) {
         this.loop = loop;
     }
 
@@ -52,18 +47,19 @@ final class PoolClock {
         long now = loop.nanoTime();
         Instant shown = Instant.ofEpochMilli(core.machineMillis(now));
         if (apart.aheadMillis() == 0) {
-            log.info("the clock of node '{}' shows {}, in agreement with most members", node, shown);
+            loop.conditions().clear(ConditionKind.CLOCK_OFF);
             return;
         }
         boolean follows = Math.abs(core.wallMillis(now) - shown.toEpochMilli()) > 1;
-        log.warn(
-                "the clock of node '{}' shows {}, {} s {} those of {}",
-                node,
-                shown,
-                Math.round(Math.abs(apart.aheadMillis()) / 1000.0),
-                apart.aheadMillis() > 0 ? "ahead of" : "behind",
-                follows
-                        ? "most other members: it uses their time for shared state. Correct this machine's clock"
-                        : "half of the members: no majority says which is right, so entries may expire early or late. Correct the wrong clocks");
+
+        loop.conditions()
+                .raiseAnew(
+                        ConditionKind.CLOCK_OFF,
+                        "its clock showed " + shown + ", " + Math.round(Math.abs(apart.aheadMillis()) / 1000.0)
+                                + (apart.aheadMillis() > 0 ? " s ahead of" : " s behind") + " those of "
+                                + (follows
+                                        ? "most other members, so it uses their time for shared state"
+                                        : "half of the members. No majority says which is right, so entries may expire early or late"),
+                        follows ? "correct this machine's clock" : "correct the wrong clocks");
     }
 }

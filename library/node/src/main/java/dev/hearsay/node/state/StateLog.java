@@ -5,6 +5,9 @@ import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.StateVitals;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,14 +24,24 @@ public final class StateLog {
     /** Entries named in one warning. The debug level names all. */
     private static final int NAMED = 20;
 
+    /** The shares of a limit at which the warning begins and ends. They differ, so that it does not flap. */
+    private static final double NEARLY_FULL = 0.8;
+
+    private static final double ROOMY = 0.75;
+
+    private static final String RAISE_LIMITS =
+            "raise maxEntries (state_max_entries), maxBytes (state_max_bytes) or the heap on all members";
+
     private final String node;
     private final StateConfig config;
-    private final LogLimit fullLines = new LogLimit();
+    private final ConditionList conditions;
     private final LogLimit cutLines = new LogLimit();
-    private final LogLimit fetchLines = new LogLimit();
-    private final List<Entry> returned = new ArrayList<>();
 
-    public StateLog(String node, StateConfig config) {
+    private final List<Entry> returned = new ArrayList<>();
+    private boolean nearlyFull;
+
+    public StateLog(String node, StateConfig config, ConditionList conditions) {
+        this.conditions = conditions;
         this.node = node;
         this.config = config;
     }
@@ -38,15 +51,10 @@ public final class StateLog {
         if (event instanceof Event.StateReturned back) {
             returned.add(back.entry());
         } else if (event instanceof Event.StateFull full) {
-            if (fullLines.pass(now)) {
-                log.warn(
-                        "node '{}' has no room for {} of another member, so its shared state is incomplete. It holds at most {} entries and {} bytes: raise maxEntries, maxBytes or the heap{}",
-                        node,
-                        name(full.entry()),
-                        config.maxEntries(),
-                        config.maxBytes(),
-                        fullLines.takeHeldBack());
-            }
+            conditions.observe(
+                    ConditionKind.STATE_FULL,
+                    "has no room for " + name(full.entry()) + ", and refuses it. " + limits(),
+                    RAISE_LIMITS);
         } else if (event instanceof Event.StateTombstonesCut cut) {
             if (cutLines.pass(now)) {
                 log.warn(
@@ -56,19 +64,36 @@ public final class StateLog {
                         cutLines.takeHeldBack());
             }
         } else if (event instanceof Event.StateFetchFailed failed) {
-            if (fetchLines.pass(now)) {
-                log.warn(
-                        "node '{}' has failed {} times in a row to fetch shared state, last from '{}' ({}). It keeps trying: check that TCP gets through{}",
-                        node,
-                        failed.times(),
-                        failed.member(),
-                        failed.failure().name().toLowerCase(Locale.ROOT),
-                        fetchLines.takeHeldBack());
-            }
+            conditions.observe(
+                    ConditionKind.FETCH_FAILING,
+                    "has failed " + failed.times() + " times in a row to fetch shared state, last from '"
+                            + failed.member() + "' (" + failed.failure().name().toLowerCase(Locale.ROOT)
+                            + "). It keeps trying",
+                    "check that TCP gets through");
         } else {
             return false;
         }
         return true;
+    }
+
+    /** Warns when the state comes near a limit. */
+    public void onSize(StateVitals size) {
+        double share =
+                Math.max((double) size.entries() / config.maxEntries(), (double) size.bytes() / config.maxBytes());
+        if (!nearlyFull && share >= NEARLY_FULL) {
+            nearlyFull = true;
+            conditions.raise(
+                    ConditionKind.STATE_NEARLY_FULL,
+                    "its shared state has reached 80 % of a limit, tombstones included. " + limits(),
+                    RAISE_LIMITS);
+        } else if (nearlyFull && share < ROOMY) {
+            nearlyFull = false;
+            conditions.clear(ConditionKind.STATE_NEARLY_FULL);
+        }
+    }
+
+    private String limits() {
+        return "It holds at most " + config.maxEntries() + " entries and " + config.maxBytes() + " bytes";
     }
 
     /** Logs the entries that have returned in this turn. */
@@ -102,6 +127,8 @@ public final class StateLog {
                     node,
                     end.writes(),
                     stored
+                                    && !conditions.has(ConditionKind.STORE_MISSING)
+                                    && !conditions.has(ConditionKind.STORE_FAILING)
                             ? "Its store keeps them, and they spread when it returns"
                             : "Whatever only this node has is lost");
         }

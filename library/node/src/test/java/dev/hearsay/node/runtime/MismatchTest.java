@@ -11,6 +11,7 @@ import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.WireException;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class MismatchTest {
     private static final long MINUTE = LogLimit.INTERVAL_NANOS;
 
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    private final Logger log = (Logger) LoggerFactory.getLogger(Mismatch.class);
+    private final Logger log = (Logger) LoggerFactory.getLogger(ConditionList.class);
 
     @BeforeEach
     void listen() {
@@ -39,31 +40,35 @@ class MismatchTest {
 
     @Test
     void each_reason_has_one_line_a_minute_with_the_source_and_what_to_do_and_says_how_many_were_held_back() {
-        Mismatch mismatch = new Mismatch("n");
+        AtomicLong now = new AtomicLong();
+        Mismatch mismatch = new Mismatch(new ConditionList("n", now::get));
         WireException otherKey =
                 new WireException(DropReason.NOT_DECRYPTED, "No installed keys could decrypt the message");
         WireException otherLabel = new WireException(DropReason.WRONG_LABEL, "the label of another cluster");
         long start = Long.MAX_VALUE - MINUTE / 2; // the clock may wrap around
         for (int i = 0; i < 1000; i++) {
-            mismatch.onDropped("packet", FROM, otherKey, start + i);
-            mismatch.onDropped("stream", FROM, otherLabel, start + i);
+            now.set(start + i);
+            mismatch.onDropped("packet", FROM, otherKey);
+            mismatch.onDropped("stream", FROM, otherLabel);
         }
-        mismatch.onDropped("packet", FROM, otherKey, start + MINUTE);
+        now.set(start + MINUTE);
+        mismatch.onDropped("packet", FROM, otherKey);
 
-        String other = "node 'n' dropped a packet from 127.9.8.7:65: No installed keys could decrypt the message; "
-                + "the keys differ: compare the keys of both sides";
+        String other = "node 'n': dropped a packet from 127.9.8.7:65: No installed keys could decrypt the message: "
+                + "the keys differ: compare the keys of both sides [key_mismatch]";
         assertEquals(
                 List.of(
                         other,
-                        "node 'n' dropped a stream from 127.9.8.7:65: the label of another cluster; "
-                                + "the labels differ: compare the labels of both sides",
+                        "node 'n': dropped a stream from 127.9.8.7:65: the label of another cluster: "
+                                + "the labels differ: compare the labels of both sides [label_mismatch]",
                         other + " (and 999 more like it since the last such line)"),
                 warnings());
     }
 
     @Test
     void what_is_merely_malformed_is_for_the_debugger() {
-        new Mismatch("n").onDropped("packet", FROM, new WireException(DropReason.CHECKSUM, "x"), 0);
+        new Mismatch(new ConditionList("n", () -> 0))
+                .onDropped("packet", FROM, new WireException(DropReason.CHECKSUM, "x"));
         assertTrue(warnings().isEmpty());
     }
 

@@ -88,6 +88,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.state(),
                 settings.messages(),
                 settings.voters().apply(node.index()),
+                "",
                 false,
                 null,
                 callbacks,

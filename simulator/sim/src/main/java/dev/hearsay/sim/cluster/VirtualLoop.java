@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.node.NodeHost;
+import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** One node's loop in virtual time. Posted tasks run at the same moment, in order. */
 final class VirtualLoop implements NodeLoop {
     private final VirtualProcess process;
+    private final ConditionList conditions;
     private final NodeHost host;
     private final WatchedTable table;
     private final PendingJoins joins = new PendingJoins();
@@ -36,6 +38,7 @@ final class VirtualLoop implements NodeLoop {
     VirtualLoop(VirtualProcess process, NodeHost host, WatchedTable table, DropCounters drops, WireConfig wire) {
         SimNode node = process.node();
         this.process = process;
+        this.conditions = new ConditionList(process.node().name(), this::nanoTime);
         this.host = host;
         this.table = table;
         this.publisher =
@@ -146,6 +149,18 @@ final class VirtualLoop implements NodeLoop {
         long join = joins.begin(onDone);
         turn((node, now, out) -> node.join(join, seed, replay, now, out));
         return join;
+    }
+
+    @Override
+    public long rejoin(Address address, boolean replay, Consumer<PendingJoins.Outcome> onDone) {
+        long join = joins.begin(onDone);
+        turn((node, now, out) -> node.rejoin(join, address, replay, out));
+        return join;
+    }
+
+    @Override
+    public ConditionList conditions() {
+        return conditions;
     }
 
     @Override

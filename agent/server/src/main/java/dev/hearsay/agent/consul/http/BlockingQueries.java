@@ -168,6 +168,9 @@ public final class BlockingQueries {
     private <T> Reply render(View view, Lookup<T> lookup) {
         T source = lookup.source().get();
         Reply rendered = lookup.render().apply(source);
+        if (rendered.parts() != null) {
+            rendered.parts().forEach(sha256::update);
+        }
         byte[] digest = sha256.digest(rendered.body());
         boolean repeated = view.index != 0;
         boolean proposed =
@@ -180,7 +183,10 @@ public final class BlockingQueries {
         }
         Reply reply = rendered.withIndex(view.index);
         // Questions that come only once would push the others out, and fill the old generation with garbage.
-        if (repeated) {
+        if (rendered.parts() != null || source instanceof Lookup.Heavy) {
+            view.source = source;
+            uncache(view);
+        } else if (repeated) {
             cache(view, reply);
             view.source = source;
         }

@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.agent.http.server.HttpConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.ByteArrayOutputStream;
@@ -32,6 +34,7 @@ final class IncomingRequest implements HttpConnection.Incoming {
     private @Nullable CompletableFuture<Reply> answer;
 
     private boolean keepAlive;
+    private boolean readsChunks;
     private boolean aborted;
     private boolean complete;
 
@@ -122,11 +125,21 @@ final class IncomingRequest implements HttpConnection.Incoming {
 
     private void send(Reply wanted) {
         Reply reply = server.unsent.add(wanted);
-        connection.answer(reply.toResponse(), keepAlive).addListener(written -> server.unsent.remove(reply));
+        write(reply).addListener(written -> server.unsent.remove(reply));
+    }
+
+    private ChannelFuture write(Reply reply) {
+        if (reply.parts() == null) {
+            return connection.answer(reply.toResponse(), keepAlive);
+        }
+        HttpResponse head = reply.toHead();
+        HttpUtil.setTransferEncodingChunked(head, readsChunks);
+        return connection.answer(head, reply.parts().iterator(), keepAlive);
     }
 
     private void begin(HttpRequest head) {
-        keepAlive = head.protocolVersion().isKeepAliveDefault() && HttpUtil.isKeepAlive(head);
+        readsChunks = head.protocolVersion().isKeepAliveDefault();
+        keepAlive = readsChunks && HttpUtil.isKeepAlive(head);
         request = Request.of(head.method().name(), head.uri(), head.headers().get("Accept", ""));
         String denial = server.access.consulDenial(head.headers(), request.first("token"));
         if (denial != null) {

@@ -12,6 +12,9 @@ import java.util.function.Supplier;
  *     proposal above the present index counts as a change, even if the body is the same
  */
 public record Lookup<T>(Topic topic, Supplier<T> source, Function<T, Reply> render) {
+    /** Marks a source that holds a snapshot of the whole state. It is kept only while requests wait for it to change. */
+    public interface Heavy {}
+
     /** What can change. */
     public enum Topic {
         /** Members, services and checks. */

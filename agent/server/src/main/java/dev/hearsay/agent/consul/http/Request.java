@@ -12,6 +12,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Spliterator;
+import java.util.Spliterators;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -134,6 +140,21 @@ public record Request(
     /** Renders a value as JSON, indented if this request asks for that. */
     public Reply reply(@Nullable Object value) {
         return Reply.json(value, has("pretty"));
+    }
+
+    /** Renders a JSON array. A long one is streamed, so the elements may be asked for several times, and later. */
+    public <T> Reply replyEach(Supplier<Stream<T>> elements) {
+        return replyEach(elements, element -> element);
+    }
+
+    /** Renders likewise, and gives each element its shape only when its turn has come. */
+    public <T> Reply replyEach(Supplier<Stream<T>> elements, Function<T, ?> shape) {
+        // The iterator in between keeps a flatMap from shaping all its elements at once.
+        Iterable<Object> shapes = () -> StreamSupport.stream(
+                        Spliterators.spliteratorUnknownSize(elements.get().iterator(), Spliterator.ORDERED), false)
+                .<Object>map(shape)
+                .iterator();
+        return reply(shapes);
     }
 
     Duration waitTime() {

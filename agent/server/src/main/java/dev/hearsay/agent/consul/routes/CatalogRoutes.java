@@ -9,6 +9,7 @@ import dev.hearsay.agent.consul.http.Request;
 import dev.hearsay.agent.consul.http.Routes;
 import dev.hearsay.agent.consul.routes.Shapes.AgentService;
 import dev.hearsay.agent.consul.routes.Shapes.Node;
+import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.service.Service;
@@ -57,9 +58,6 @@ public final class CatalogRoutes {
             int servicePort,
             boolean serviceEnableTagOverride)
             implements Shapes.Unversioned {}
-
-    /** The services are a map by id, or a list. */
-    record CatalogNode(Node node, Object services) {}
 
     /** An instance without its checks. */
     private record Listed(Service service, String member, String memberAddress, Map<String, String> memberTags) {}
@@ -118,11 +116,10 @@ public final class CatalogRoutes {
         return new Lookup<>(
                 CATALOG,
                 () -> near.sort(cluster.services().allInstances(name), ServiceInstance::member),
-                instances -> request.reply(instances.stream()
+                instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .map(this::entry)
-                        .filter(filter)
-                        .toList()));
+                        .filter(filter)));
     }
 
     private CatalogService entry(ServiceInstance instance) {
@@ -151,17 +148,19 @@ public final class CatalogRoutes {
         return new Lookup<>(
                 CATALOG,
                 () -> near.sort(cluster.members(), ClusterMember::name),
-                members -> request.reply(members.stream()
+                members -> request.replyEach(() -> members.stream()
                         .filter(Selection.members(request))
                         .map(member -> Node.of(member, datacenter))
-                        .filter(filter)
-                        .toList()));
+                        .filter(filter)));
     }
 
     private Lookup<?> node(Request request, Function<Map<String, AgentService>, Object> form) {
         Predicate<AgentService> filter = Selection.filter(request, AgentService.class);
-        Function<MemberCatalog, CatalogNode> entry = found -> new CatalogNode(
-                Node.of(found.member(), datacenter), form.apply(AgentService.byId(found.instances(), filter)));
+        Function<MemberCatalog, Map<String, Object>> entry = found -> GoJson.object(
+                "Node",
+                Node.of(found.member(), datacenter),
+                "Services",
+                form.apply(AgentService.byId(found.instances(), filter)));
         return new Lookup<>(
                 CATALOG,
                 MemberCatalog.named(cluster, request),

@@ -47,12 +47,11 @@ public final class HealthRoutes {
         return new Lookup<>(
                 CATALOG,
                 instances(request, near),
-                instances -> request.reply(instances.stream()
+                instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .filter(instance -> !passing || instance.status() == HealthStatus.PASSING)
                         .map(this::entry)
-                        .filter(filter)
-                        .toList()));
+                        .filter(filter)));
     }
 
     private ServiceEntry entry(ServiceInstance instance) {
@@ -67,11 +66,10 @@ public final class HealthRoutes {
         return new Lookup<>(
                 CATALOG,
                 instances(request, near),
-                instances -> request.reply(instances.stream()
+                instances -> request.replyEach(() -> instances.stream()
                         .filter(Selection.instances(request))
                         .flatMap(HealthCheck::own)
-                        .filter(filter)
-                        .toList()));
+                        .filter(filter)));
     }
 
     private Supplier<List<ServiceInstance>> instances(Request request, Nearness near) {
@@ -90,7 +88,7 @@ public final class HealthRoutes {
                 .filter(Selection.members(request))
                 .map(member -> MemberCatalog.of(cluster.services(), member))
                 .toList();
-        return new Lookup<>(CATALOG, source, members -> request.reply(checksOf(members.stream(), filter)));
+        return new Lookup<>(CATALOG, source, members -> request.replyEach(() -> checksOf(members.stream(), filter)));
     }
 
     private Lookup<?> node(Request request) {
@@ -98,10 +96,10 @@ public final class HealthRoutes {
         return new Lookup<>(
                 CATALOG,
                 MemberCatalog.named(cluster, request),
-                member -> request.reply(checksOf(member.stream(), filter)));
+                member -> request.replyEach(() -> checksOf(member.stream(), filter)));
     }
 
-    private static List<HealthCheck> checksOf(Stream<MemberCatalog> members, Predicate<HealthCheck> filter) {
-        return members.flatMap(MemberCatalog::checks).filter(filter).toList();
+    private static Stream<HealthCheck> checksOf(Stream<MemberCatalog> members, Predicate<HealthCheck> filter) {
+        return members.flatMap(MemberCatalog::checks).filter(filter);
     }
 }

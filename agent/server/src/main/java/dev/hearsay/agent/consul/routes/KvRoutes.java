@@ -10,11 +10,11 @@ import dev.hearsay.api.StateView.Item;
 import dev.hearsay.core.Bytes;
 import java.math.BigInteger;
 import java.util.Base64;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /v1/kv}, without locks. */
@@ -48,19 +48,20 @@ public final class KvRoutes {
 
     private Lookup<?> read(Request request) {
         if (request.flag("keys")) {
-            return new Lookup<>(KV, () -> find(request.name(), store::below), items -> keys(request, items));
+            return new Lookup<>(KV, () -> find(request.name(), store::below), tree -> keys(request, tree));
         }
         if (request.flag("recurse")) {
-            return new Lookup<>(KV, () -> find(request.name(), store::below), items -> pairs(request, items));
+            return new Lookup<>(KV, () -> find(request.name(), store::below), tree -> pairs(request, tree));
         }
         String key = request.requiredName("key name");
-        return new Lookup<>(KV, () -> find(key, store::exactly), items -> single(request, items));
+        return new Lookup<>(
+                KV, () -> find(key, name -> new KvTree.Copied(store.exactly(name))), tree -> single(request, tree));
     }
 
     /** Consul redirects {@code /a//b} to {@code a/b}. Here a key can have such slashes, so the name as given comes first. */
-    private static List<Item> find(String name, Function<Bytes, List<Item>> search) {
-        List<Item> items = search.apply(Bytes.of(name));
-        return items.isEmpty() && !clean(name).equals(name) ? search.apply(Bytes.of(clean(name))) : items;
+    private static KvTree find(String name, Function<Bytes, KvTree> search) {
+        KvTree tree = search.apply(Bytes.of(name));
+        return tree.isEmpty() && !clean(name).equals(name) ? search.apply(Bytes.of(clean(name))) : tree;
     }
 
     private static String clean(String name) {
@@ -69,30 +70,32 @@ public final class KvRoutes {
                 : name;
     }
 
-    private Reply single(Request request, List<Item> items) {
-        if (items.isEmpty()) {
+    private Reply single(Request request, KvTree tree) {
+        if (tree.isEmpty()) {
             return Reply.empty(404);
         }
-        Item item = items.get(0);
+        Item item = tree.items().findFirst().orElseThrow();
         Reply reply = request.flag("raw")
                 ? Reply.raw(KvValue.decode(item.value()).content().toArray())
-                : pairs(request, items);
+                : pairs(request, tree);
         // Some clients wait with the key's ModifyIndex in place of the header.
         return reply.withIndex(store.revision(item).modified());
     }
 
-    private Reply pairs(Request request, List<Item> items) {
-        if (items.isEmpty()) {
+    private Reply pairs(Request request, KvTree tree) {
+        if (tree.isEmpty()) {
             return Reply.empty(404);
         }
-        List<Pair> pairs = items.stream().map(this::pair).toList();
+        Function<Item, KvStore.Revision> revisions = store.revisions(tree);
+        List<Item> first = tree.items().limit(2).toList();
         // Spring Cloud reads a file's key, and then watches it with that index and ?recurse.
-        return request.reply(pairs).withIndex(pairs.size() == 1 ? pairs.get(0).modifyIndex() : 0);
+        return request.replyEach(tree::items, item -> pair(item, revisions.apply(item)))
+                .withIndex(first.size() == 1 ? revisions.apply(first.get(0)).modified() : 0);
     }
 
-    private Pair pair(Item item) {
+    private static Pair pair(Item item, KvStore.Revision revision) {
         KvValue value = KvValue.decode(item.value());
-        KvStore.Revision revision = store.revision(item);
+
         String base64 = value.content().length() == 0
                 ? null
                 : Base64.getEncoder().encodeToString(value.content().toArray());
@@ -105,20 +108,25 @@ public final class KvRoutes {
                 revision.modified());
     }
 
-    private static Reply keys(Request request, List<Item> items) {
-        if (items.isEmpty() && !request.name().isEmpty()) {
+    private static Reply keys(Request request, KvTree tree) {
+        if (tree.isEmpty() && !request.name().isEmpty()) {
             return Reply.empty(404);
         }
         // Consul still honours its old misspelling.
         String separator = request.first(request.has("separator") ? "separator" : "seperator");
-        Set<String> keys = new LinkedHashSet<>();
-        for (Item item : items) {
+        Function<Item, String> name = item -> {
             String key = item.key().text();
             String prefix = key.startsWith(request.name()) ? request.name() : clean(request.name());
             int cut = separator.isEmpty() ? -1 : key.indexOf(separator, prefix.length());
-            keys.add(cut < 0 ? key : key.substring(0, cut + separator.length()));
-        }
-        return request.reply(keys);
+            return cut < 0 ? key : key.substring(0, cut + separator.length());
+        };
+        return request.replyEach(() -> withoutRepeats(tree.items().map(name)));
+    }
+
+    /** The keys of one folder are neighbours, so this need not remember them all as {@code distinct} would. */
+    private static Stream<String> withoutRepeats(Stream<String> keys) {
+        AtomicReference<String> previous = new AtomicReference<>();
+        return keys.filter(key -> !key.equals(previous.getAndSet(key)));
     }
 
     private CompletableFuture<Reply> write(Request request) {

@@ -11,10 +11,13 @@ import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView.Item;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.state.KeyText;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 
 /** Consul's keys and values in the shared map {@value #MAP}, and the indexes of the keys that have been read. */
 public final class KvStore {
@@ -69,8 +72,23 @@ public final class KvStore {
         return !first.isEmpty() && first.get(0).key().equals(key) ? first : List.of();
     }
 
-    List<Item> below(Bytes prefix) {
-        return state.snapshot().page(StateType.MAP, MAP, prefix, null, Integer.MAX_VALUE);
+    KvTree below(Bytes prefix) {
+        return KvTree.of(state.snapshot(), prefix);
+    }
+
+    /**
+     * Gives each key of the tree its revision, and returns how to look those up while the tree is being sent. A key that
+     * changes meanwhile shows the latest index of the tree, which is below that of its new value.
+     */
+    Function<Item, Revision> revisions(KvTree tree) {
+        long latest =
+                tree.items().mapToLong(item -> revision(item).modified()).max().orElse(0);
+        return item -> {
+            Revision known = revisions.get(item.key());
+            return known != null && known.stored().equals(item.value())
+                    ? known
+                    : new Revision(item.value(), known == null ? latest : Math.min(known.created(), latest), latest);
+        };
     }
 
     /** Runs on the event loop only. */
@@ -101,14 +119,26 @@ public final class KvStore {
     }
 
     CompletableFuture<?> deleteBelow(Bytes prefix) {
-        List<Item> items = below(prefix);
-        CompletableFuture<Void> done = CompletableFuture.allOf();
-        for (int from = 0; from < items.size(); from += DELETE_BATCH) {
-            List<Item> batch = items.subList(from, Math.min(items.size(), from + DELETE_BATCH));
-            done = done.thenCompose(previous -> CompletableFuture.allOf(
-                    batch.stream().map(item -> delete(KeyText.text(item.key()))).toArray(CompletableFuture<?>[]::new)));
-        }
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        deleteNext(below(prefix).items().iterator(), done);
         return done;
+    }
+
+    private void deleteNext(Iterator<Item> items, CompletableFuture<Void> done) {
+        List<CompletableFuture<?>> batch = new ArrayList<>();
+        while (batch.size() < DELETE_BATCH && items.hasNext()) {
+            batch.add(delete(KeyText.text(items.next().key())));
+        }
+        var unused = CompletableFuture.allOf(batch.toArray(CompletableFuture<?>[]::new))
+                .whenComplete((deleted, failure) -> {
+                    if (failure != null) {
+                        done.completeExceptionally(failure);
+                    } else if (items.hasNext()) {
+                        deleteNext(items, done);
+                    } else {
+                        done.complete(null);
+                    }
+                });
     }
 
     private void forgetIfDeleted(Bytes key) {

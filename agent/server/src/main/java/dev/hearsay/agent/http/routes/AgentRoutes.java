@@ -14,6 +14,7 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.text.HostPort;
@@ -94,7 +95,16 @@ final class AgentRoutes {
             boolean reached,
 
             @Field("What is wrong between others and this agent, and what to do; else empty")
-            String advice) {}
+            String advice,
+
+            @Field("All that is wrong with this agent, the gravest first; see docs/conditions.md")
+            List<ConditionBody> conditions) {}
+
+    /** Something that is wrong with the agent. */
+    record ConditionBody(
+            @Field("Its kind, such as cut_off") String name,
+            @Field("What is wrong") String detail,
+            @Field("What to do") String remedy) {}
 
     /** Tags. */
     record TagsBody(
@@ -210,7 +220,10 @@ final class AgentRoutes {
                                 .count(),
                         HostPort.of(cluster.self().address()).toString(),
                         !Long.valueOf(0).equals(figures.get("hearsay.reached")),
-                        word(figures, ADVICE)));
+                        word(figures, ADVICE),
+                        Conditions.of(cluster).current().stream()
+                                .map(each -> new ConditionBody(each.name(), each.detail(), each.remedy()))
+                                .toList()));
     }
 
     private static String word(Map<String, ?> figures, String name) {

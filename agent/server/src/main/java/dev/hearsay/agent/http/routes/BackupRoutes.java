@@ -42,6 +42,9 @@ final class BackupRoutes {
     List<Route> routes() {
         return List.of(
                 Route.of(GET, PATH, "A backup of all maps, sets, counters and registers", this::export)
+                        .parameter(
+                                "force",
+                                "true: exports even if the agent is cut off from its cluster; false by default")
                         .answers(Route.BYTES),
                 Route.of(PUT, PATH, "Imports a backup", this::importFrom)
                         .takesStream()
@@ -56,7 +59,8 @@ final class BackupRoutes {
 
     private void export(Call call) throws Problem, IOException {
         try {
-            backup(call).exportTo(call.replyStream(Route.BYTES));
+            StateBackup backup = backup(call);
+            (call.is("force", "true", "false") ? backup.forced() : backup).exportTo(call.replyStream(Route.BYTES));
         } catch (BackupNotNow e) {
             throw unavailable(e);
         }

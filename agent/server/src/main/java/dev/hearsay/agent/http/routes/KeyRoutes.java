@@ -8,10 +8,8 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.KeyResult;
-import dev.hearsay.wire.Sha256;
+import dev.hearsay.wire.KeyFingerprint;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -58,16 +56,11 @@ final class KeyRoutes {
         all.addAll(result.primaryKeys().keySet());
         List<KeyBody> keys = all.stream()
                 .map(key -> new KeyBody(
-                        fingerprint(key),
+                        KeyFingerprint.of(key),
                         result.keys().getOrDefault(key, 0),
                         result.primaryKeys().getOrDefault(key, 0)))
                 .sorted((a, b) -> b.members() - a.members())
                 .toList();
         call.reply(200, new KeyList(result.members(), result.answered(), result.errors(), result.messages(), keys));
-    }
-
-    static String fingerprint(String key) {
-        byte[] digest = Sha256.of(key.getBytes(StandardCharsets.US_ASCII));
-        return HexFormat.of().formatHex(digest, 0, 8);
     }
 }

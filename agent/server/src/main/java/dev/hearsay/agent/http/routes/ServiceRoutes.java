@@ -4,10 +4,10 @@ import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.InstanceBody;
-import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.agent.remote.MappedList;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
@@ -133,12 +133,11 @@ final class ServiceRoutes {
             // Prometheus keeps its targets after an error, and drops them after an empty list.
             throw new Problem(503, "unavailable", "the agent is still joining: try again");
         }
-        List<TargetGroup> groups = requested(call).stream()
+        List<ServiceInstance> targets = requested(call).stream()
                 .filter(filter(call))
                 .filter(instance -> instance.port() != 0)
-                .map(TargetGroup::of)
                 .toList();
-        call.reply(Route.JSON, Json.bytes(groups));
+        call.reply(new MappedList<>(targets, TargetGroup::of));
     }
 
     private List<ServiceInstance> requested(Call call) throws Problem {
@@ -159,7 +158,7 @@ final class ServiceRoutes {
         int limit = call.number("limit", Integer.MAX_VALUE, 1, 1_000_000);
         List<ServiceInstance> matching = all.stream().filter(filter(call)).toList();
         List<InstanceBody> shown =
-                matching.stream().limit(limit).map(InstanceBody::of).toList();
+                new MappedList<>(matching.subList(0, Math.min(limit, matching.size())), InstanceBody::of);
         call.reply(200, new InstanceList(all.size(), matching.size(), shown));
     }
 

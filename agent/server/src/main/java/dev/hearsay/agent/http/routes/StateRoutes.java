@@ -138,11 +138,11 @@ final class StateRoutes {
         StateView view = state.snapshot();
         List<TypeBody> types = new ArrayList<>();
         for (StateType type : StateType.values()) {
-            SortedSet<String> names = view.names(type);
+
             types.add(new TypeBody(
                     type.text(),
-                    names.size(),
-                    names.stream()
+                    (int) StateService.names(view, type).count(),
+                    StateService.names(view, type)
                             .limit(limit)
                             .map(name -> new CollectionBody(name, StateService.size(view, type, name)))
                             .toList()));

@@ -196,9 +196,19 @@ public final class Call {
         throw new Problem(413, "body_too_long", "the body must have at most " + limits.bodyBytes() + " bytes");
     }
 
-    /** Answers with JSON, and returns when it is sent. */
+    /** Answers with JSON, and returns when it is sent. A long answer is streamed. */
     public void reply(int status, Record json) throws IOException {
-        response.send(status, Route.JSON, Json.bytes(json));
+        sendJson(status, json);
+    }
+
+    /** Answers likewise, with 200 and a JSON array. */
+    public void reply(List<? extends Record> json) throws IOException {
+        sendJson(200, json);
+    }
+
+    private void sendJson(int status, Object json) throws IOException {
+        Json.write(json, response.begin(status, Route.JSON));
+        response.finish();
     }
 
     /** Answers with 200 and any content. */

@@ -2,13 +2,16 @@ package dev.hearsay.agent.http.server;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpMethod;
@@ -20,9 +23,11 @@ import io.netty.handler.codec.http.HttpResponseEncoder;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
+import io.netty.handler.codec.http.LastHttpContent;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Iterator;
 import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -188,6 +193,43 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
         HttpUtil.setKeepAlive(response, keepAlive);
         startIdleTimeout();
         return write(response).addListener(written -> finish(keepAlive && written.isSuccess()));
+    }
+
+    /** Sends an answer as fast as the client reads it, and then ends the turn. The idle timeout applies to each part. */
+    public ChannelFuture answer(HttpResponse head, Iterator<byte[]> parts, boolean keepAlive) {
+        HttpUtil.setKeepAlive(head, keepAlive);
+        ChannelPromise sent = channel.newPromise();
+        sendFrom(head, parts, sent);
+        return sent.addListener(written -> finish(keepAlive && written.isSuccess()));
+    }
+
+    private void sendFrom(HttpObject part, Iterator<byte[]> rest, ChannelPromise sent) {
+        stopIdleTimeout();
+        startIdleTimeout();
+        write(part).addListener(written -> {
+            if (!written.isSuccess()) {
+                sent.setFailure(written.cause());
+            } else if (part instanceof LastHttpContent) {
+                sent.setSuccess();
+            } else {
+                // A scheduled task lets the loop serve other connections first.
+                var unused = channel.eventLoop().schedule(() -> sendNext(rest, sent), 0, MILLISECONDS);
+            }
+        });
+    }
+
+    private void sendNext(Iterator<byte[]> parts, ChannelPromise sent) {
+        try {
+            sendFrom(
+                    parts.hasNext()
+                            ? new DefaultHttpContent(Unpooled.wrappedBuffer(parts.next()))
+                            : LastHttpContent.EMPTY_LAST_CONTENT,
+                    parts,
+                    sent);
+        } catch (RuntimeException e) {
+            LOG.warn("An HTTP answer is cut off", e);
+            sent.setFailure(e);
+        }
     }
 
     /** Ends a turn, and starts the next or ends the connection. That happens in a later task of the event loop. Any thread. */

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.http.server;
 
-import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.VitalThreads;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.netty.channel.Channel;
@@ -26,12 +26,14 @@ public final class HttpListener implements AutoCloseable {
     private final ServerSocketChannel socket;
     private final InetSocketAddress address;
     private final EventLoopGroup group;
+    private volatile boolean closed;
 
     /** Takes over a bound socket. Clients wait in the kernel's queue until {@link #accept}. */
     public HttpListener(ServerSocketChannel socket, String threadName) {
         this.socket = socket;
         this.address = (InetSocketAddress) socket.socket().getLocalSocketAddress();
-        this.group = new MultiThreadIoEventLoopGroup(1, DaemonThreads.named(threadName), NioIoHandler.newFactory());
+        this.group = new MultiThreadIoEventLoopGroup(
+                1, VitalThreads.named(threadName, () -> closed), NioIoHandler.newFactory());
     }
 
     /** Binds an address. Port 0 takes a free one. */
@@ -72,6 +74,7 @@ public final class HttpListener implements AutoCloseable {
     /** Stops listening and closes every connection. */
     @Override
     public void close() {
+        closed = true;
         group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
                 .awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
     }

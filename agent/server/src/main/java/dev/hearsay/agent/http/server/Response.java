@@ -104,6 +104,14 @@ public final class Response extends BulkOutput {
         }
     }
 
+    /** Ends the answer. It states its length if it has fitted into the buffer. */
+    void finish() throws IOException {
+        if (!committed) {
+            header("Content-Length", buffer.size());
+        }
+        close();
+    }
+
     boolean isCommitted() {
         return committed;
     }

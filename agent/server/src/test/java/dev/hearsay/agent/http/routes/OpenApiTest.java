@@ -26,6 +26,7 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.core.Config;
 import dev.hearsay.net.Await;
 import dev.hearsay.wire.GossipKey;
+import dev.hearsay.wire.KeyFingerprint;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -140,8 +141,7 @@ class OpenApiTest {
                 session.ask(200, "GET", "/v1/rtt?from=two", "");
                 JsonNode keys = session.ask(200, "GET", "/v1/keys", "");
                 assertEquals(
-                        KeyRoutes.fingerprint(key.toBase64()),
-                        keys.at("/keys/0/fingerprint").asText());
+                        KeyFingerprint.of(key), keys.at("/keys/0/fingerprint").asText());
                 assertEquals(2, keys.at("/keys/0/primary").asInt());
                 assertFalse(keys.toString().contains(key.toBase64()), "a key is a secret");
                 host.notReady = "the agent is shutting down";

@@ -137,9 +137,13 @@ export class Session {
     const mine = ++this.#loading;
     this.#queue = [];
     try {
-      const [agent, health, members, suspicions] = await Promise.all([
+      const [agent, , members, suspicions] = await Promise.all([
         this.#api.get("/v1/agent"),
-        this.#health(),
+        // An agent that is locked out lists no members, but its health says why.
+        this.#health().then((early) => {
+          this.#state.health = early;
+          this.#frames.mark("agent");
+        }),
         this.#api.get("/v1/members"),
         this.#suspicions(),
       ]);
@@ -147,7 +151,6 @@ export class Session {
         return;
       }
       this.#state.agent = agent;
-      this.#state.health = health;
       this.#frames.mark("agent", ...takeMembers(this.#state, members.members));
       this.#frames.mark(...takeSuspicions(this.#state, suspicions));
     } catch (e) {

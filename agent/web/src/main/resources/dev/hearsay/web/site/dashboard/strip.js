@@ -25,20 +25,30 @@ export function connectionStrip(app, title) {
     const { health } = app.state;
     const score =
       health === null ? "" : `, local health ${health.health_score} (${health.health_score > 0 ? visible(health.health_reason) : "healthy"})`;
-    if (told !== own + score) {
+    if (own !== "" && told !== own + score) {
       told = own + score;
       byId("own").replaceChildren("seen from ", el("a", { href: memberHash(own) }, shown(own, 40)), score);
     }
-    advise(health?.advice ?? "");
+    advise(health?.conditions ?? []);
   });
   // Seconds that go down are for the eye: a screen reader would say nothing else any more.
   setInterval(() => count(countdown, app.state.connection), 250);
 }
 
 /** What the agent finds wrong with itself, for whoever opens any of the pages. */
-function advise(advice) {
-  byId("advice").hidden = advice === "";
-  setText(byId("advice-text"), advice === "" ? "" : `${visible(advice.charAt(0).toUpperCase() + advice.slice(1))}.`);
+function advise(conditions) {
+  const banner = byId("advice-text");
+  const key = JSON.stringify(conditions);
+  byId("advice").hidden = conditions.length === 0;
+  // A screen reader repeats an alert whenever it is rewritten.
+  if (banner.dataset.shown !== key) {
+    banner.dataset.shown = key;
+    banner.replaceChildren(
+      ...conditions.map(({ name, detail, remedy }) =>
+        el("p", {}, el("strong", {}, visible(name)), `: ${visible(detail)}. Remedy: ${visible(remedy)}.`),
+      ),
+    );
+  }
 }
 
 function sentence(connection) {

@@ -31,6 +31,9 @@ final class Comparison {
     /** The stream that is awaited; 0 if a packet is. */
     long stream;
 
+    /** Whether the member seems to get no packets, so that the whole exchange uses streams. */
+    boolean overStreams;
+
     private final StateTable table;
     private final Sending sending;
     private int cells;
@@ -82,6 +85,12 @@ final class Comparison {
         }
         askOverStream(next, out);
         return true;
+    }
+
+    /** Repeats the opening question over a stream. */
+    void switchToStreams(Outbox out) {
+        overStreams = true;
+        askOverStream(PACKET_CELLS, out);
     }
 
     void askOverStream(int count, Outbox out) {

@@ -2,7 +2,6 @@ package dev.hearsay.core.state.exchange;
 
 import dev.hearsay.core.Counters.Counter;
 import dev.hearsay.core.Outbox;
-import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
@@ -50,8 +49,9 @@ final class DifferenceFetch extends Fetch {
     /** Whether a missing entry has arrived since the last request. */
     private boolean progressed;
 
-    DifferenceFetch(ExchangeContext context, Member with, List<Entry> onlyHere, List<Long> onlyThere) {
-        super(context, with);
+    DifferenceFetch(ExchangeContext context, Comparison comparison, List<Entry> onlyHere, List<Long> onlyThere) {
+        super(context, comparison.with);
+        overStreams = comparison.overStreams;
         table = context.state().table();
         if (context.state().config().mode() != StateConfig.Mode.PULL) {
             toGive = onlyHere;

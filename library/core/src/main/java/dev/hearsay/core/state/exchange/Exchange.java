@@ -34,6 +34,9 @@ public final class Exchange {
      */
     private static final long REFUSAL_PAUSE_NANOS = 10_000_000_000L;
 
+    /** For so long after a probe that only a stream has answered, packets are in doubt. A guess. */
+    private static final long STREAM_ACK_NANOS = 10_000_000_000L;
+
     /** Receives the result of {@link #inspect}. */
     interface Inspection {
         /**
@@ -65,6 +68,10 @@ public final class Exchange {
 
     private int lastNumber;
     private long begunAt;
+
+    /** When a probe was last answered over a stream. */
+    private long streamAckAt;
+
     private int refusalsBefore;
     /** The last full fetch, until this node has caught up. */
     private @Nullable FullFetch unfinished;
@@ -87,6 +94,7 @@ public final class Exchange {
 
     public void start(long now, Outbox out) {
         pace.start(now);
+        streamAckAt = now - STREAM_ACK_NANOS;
         out.schedule(random.delayBelow(config.exchangeNanos()), new Timer.StateExchangeTick());
     }
 
@@ -107,6 +115,13 @@ public final class Exchange {
         }
         if (fetch instanceof DifferenceFetch difference) {
             difference.retry(out);
+            return;
+        }
+        if (open != null
+                && isUnanswered(open)
+                && awaited.containsKey(open.with.name())
+                && now - streamAckAt < STREAM_ACK_NANOS) {
+            open.switchToStreams(out);
             return;
         }
         if (open != null) {
@@ -135,6 +150,23 @@ public final class Exchange {
         if (pace.onHint(sum, now)) {
             compareWith(from, now, out);
         }
+    }
+
+    /**
+     * Compares over streams with a member that has answered a probe only that way, also in place of an exchange whose packet is
+     * unanswered. Silence alone is no reason: another cluster at a member's address ignores packets too, but would answer
+     * the stream. The probe has checked the name.
+     */
+    public void onStreamAck(Member member, long now, Outbox out) {
+        streamAckAt = now;
+        if (open == null || isUnanswered(open)) {
+            (open != null && awaited.containsKey(open.with.name()) ? open : begin(member, now, out))
+                    .switchToStreams(out);
+        }
+    }
+
+    private boolean isUnanswered(Comparison running) {
+        return fetch == null && inspection == null && !running.answered() && !running.overStreams;
     }
 
     /** Begins an exchange with that member, unless one is under way. */
@@ -281,7 +313,7 @@ public final class Exchange {
                 close();
                 inspection.onCompared(onlyHere, cells.count(), now, out);
             } else {
-                DifferenceFetch begun = new DifferenceFetch(context, running.with, onlyHere, difference.there());
+                DifferenceFetch begun = new DifferenceFetch(context, running, onlyHere, difference.there());
                 fetch = begun;
                 begun.fetchNext(out);
                 finishIfDone(now, out);
@@ -411,7 +443,7 @@ public final class Exchange {
     /** Returns whether a fetch is under way, or a failed one is likely to be retried with success. */
     public boolean fetching() {
         return fetch != null
-                || stream() != 0
+                || (open != null && open.stream != 0 && (open.answered() || !open.overStreams))
                 || (failures > 0 && failures < FAILURES_TO_REPORT && partners.count(1) > 0);
     }
 }

@@ -42,6 +42,9 @@ public final class Merging {
     /** No clock shows this stamp, two million years from now. Below it, a rank cannot overflow. */
     static final long MAX_STAMP = Long.MAX_VALUE / 2;
 
+    /** Facts may exceed the limits by a tenth. A guess. */
+    private static final int RESERVE_DIVISOR = 10;
+
     private final StateConfig config;
     private final StateTable table;
     private final HybridClock clock;
@@ -171,7 +174,7 @@ public final class Merging {
         if (known == null && entry.endStamp() <= horizon) {
             return Outcome.OVER;
         }
-        if (limited && full(entry, known)) {
+        if (limited && full(entry, known, false)) {
             counters.count(Counter.STATE_REFUSED_FULL);
             refusals++;
             out.emit(new Event.StateFull(entry));
@@ -200,11 +203,24 @@ public final class Merging {
         out.emit(change);
     }
 
-    /** Returns whether there is no room for the entry in place of {@code known}. */
-    public boolean full(Entry entry, @Nullable Entry known) {
-        return known == null
-                ? table.size() >= config.maxEntries() || table.bytes() + entry.bytes() > config.maxBytes()
-                : entry.bytes() > known.bytes() && table.bytes() + entry.bytes() - known.bytes() > config.maxBytes();
+    /**
+     * Returns whether there is no room for the entry in place of {@code known}. Facts, which carry services, have a reserve
+     * above the limits. They do not count against the data of others, which was admitted before they came.
+     *
+     * @param own whether this node is about to write it
+     */
+    public boolean full(Entry entry, @Nullable Entry known, boolean own) {
+        if (exceeds(entry, known, config.maxEntries() / RESERVE_DIVISOR, config.maxBytes() / RESERVE_DIVISOR)) {
+            return true;
+        }
+        return entry.id().kind() != StateKind.FACT
+                && exceeds(entry, known, own ? 0 : table.facts(), own ? 0 : table.factBytes());
+    }
+
+    private boolean exceeds(Entry entry, @Nullable Entry known, int spareEntries, long spareBytes) {
+        long growth = entry.bytes() - (known == null ? 0L : known.bytes());
+        return (known == null && table.size() - spareEntries >= config.maxEntries())
+                || (growth > 0 && table.bytes() + growth - spareBytes > config.maxBytes());
     }
 
     /**

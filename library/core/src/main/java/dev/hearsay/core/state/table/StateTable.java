@@ -9,6 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Sketch;
 import dev.hearsay.core.state.SortedView;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateKind;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -77,6 +78,8 @@ public final class StateTable {
     private long bytes;
     private long tombstoneBytes;
     private int live;
+    private int facts;
+    private long factBytes;
 
     /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
     public StateTable(long seed) {
@@ -206,6 +209,7 @@ public final class StateTable {
         sketch.onAdded(entry.hash());
         sum += entry.hash();
         bytes += entry.bytes();
+        countFact(entry, 1);
         live += entry.deleted() ? 0 : 1;
         tombstoneBytes += entry.deleted() ? entry.bytes() : 0;
         if (entry.endStamp() != Long.MAX_VALUE) {
@@ -251,10 +255,18 @@ public final class StateTable {
         sketch.onRemoved(entry.hash());
         sum -= entry.hash();
         bytes -= entry.bytes();
+        countFact(entry, -1);
         live -= entry.deleted() ? 0 : 1;
         tombstoneBytes -= entry.deleted() ? entry.bytes() : 0;
         tombstones.remove(slot);
         expiring.remove(slot);
+    }
+
+    private void countFact(Entry entry, int change) {
+        if (entry.id().kind() == StateKind.FACT) {
+            facts += change;
+            factBytes += (long) change * entry.bytes();
+        }
     }
 
     private @Nullable Entry first(EndQueue queue) {
@@ -312,5 +324,15 @@ public final class StateTable {
     /** Returns the approximate memory that all entries take. */
     public long bytes() {
         return bytes;
+    }
+
+    /** Returns how many entries are facts, or their tombstones. */
+    public int facts() {
+        return facts;
+    }
+
+    /** Returns the approximate memory that those take. */
+    public long factBytes() {
+        return factBytes;
     }
 }

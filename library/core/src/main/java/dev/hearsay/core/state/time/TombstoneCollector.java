@@ -123,6 +123,21 @@ public final class TombstoneCollector {
         return future;
     }
 
+    /** Returns a sentence for the writer to a full state. */
+    public String whenRoomReturns(long now) {
+        String rule = "A deleted entry frees its place after " + minutes(minAgeMillis);
+        long first = table.firstEndStamp();
+        return first == Long.MAX_VALUE
+                ? rule
+                : rule + ". Room returns in about "
+                        + minutes(HybridClock.millis(first) + minAgeMillis - clock.wallMillis(now));
+    }
+
+    private static String minutes(long millis) {
+        long minutes = (millis + 59_999) / 60_000;
+        return minutes <= 1 ? "a minute" : minutes + " minutes";
+    }
+
     /** Goes on with the next batch, if that is its timer. */
     public void onRound(Timer.StateRound timer, long now, Outbox out) {
         if (behind && timer.equals(NEXT_BATCH)) {

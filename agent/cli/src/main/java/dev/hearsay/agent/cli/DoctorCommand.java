@@ -1,0 +1,105 @@
+package dev.hearsay.agent.cli;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.remote.Doctor;
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.agent.rpc.RpcException;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/** {@code hearsay doctor}. */
+@Command(
+        name = "doctor",
+        sortOptions = false,
+        customSynopsis = "hearsay doctor [options]",
+        description = {
+            "",
+            "Asks all members what is wrong with them. It prints each condition with its remedy, the settings that differ but must agree, the versions, and who did not answer.",
+            ""
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  hearsay doctor",
+            "  hearsay doctor -format=json",
+            "",
+            "Exits with 1 if it finds something. Different versions alone are no finding."
+        })
+final class DoctorCommand extends FormattedCommand {
+    /** The text names this many members of a group. JSON has all. */
+    private static final int NAMED = 8;
+
+    private static final int WIDTH = 96;
+
+    DoctorCommand(PrintStream out, PrintStream err) {
+        super(out, err);
+    }
+
+    @Override
+    String doing() {
+        return "examining the members";
+    }
+
+    @Override
+    int run(RpcClient agent) throws IOException, RpcException {
+        ObjectMapper mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
+        byte[] body = agent.doctor();
+        Doctor.Report report = mapper.readValue(body, Doctor.Report.class);
+        if (json) {
+            out.println(GoJson.show(mapper.readValue(body, Object.class)));
+        } else {
+            print(report);
+        }
+        return report.healthy() ? 0 : 1;
+    }
+
+    private void print(Doctor.Report report) {
+        report.conditions()
+                .forEach(each -> section(
+                        each.member() + ": " + each.name(), List.of(each.detail(), "Remedy: " + each.remedy())));
+        report.differences().forEach((key, values) -> section(key + " differs, but must agree", groups(values)));
+        section(
+                "No answer",
+                report.unanswered().stream()
+                        .map(each -> each.member() + ": " + each.reason())
+                        .toList());
+        List<String> versions = new ArrayList<>(groups(report.versions()));
+        if (!report.unsupported().isEmpty()) {
+            versions.add("Serf, or Hearsay before 0.4 (not examined): " + names(report.unsupported()));
+        }
+        section("Versions", versions);
+        int problems = report.conditions().size()
+                + report.differences().size()
+                + report.unanswered().size();
+        out.println("Members examined: " + report.answered() + ". Problems found: " + problems + ".");
+    }
+
+    private void section(String heading, List<String> paragraphs) {
+        if (!paragraphs.isEmpty()) {
+            out.println(PlainText.line(heading));
+            paragraphs.forEach(text ->
+                    out.println("  " + String.join("\n    ", Columns.wrap(PlainText.line(text), WIDTH))));
+            out.println();
+        }
+    }
+
+    private static List<String> groups(Map<String, List<String>> members) {
+        return members.entrySet().stream()
+                .map(group -> group.getKey() + ": " + names(group.getValue()))
+                .toList();
+    }
+
+    private static String names(List<String> members) {
+        int more = members.size() - NAMED;
+        return more <= 0
+                ? String.join(", ", members)
+                : String.join(", ", members.subList(0, NAMED)) + " and " + more + " more";
+    }
+}

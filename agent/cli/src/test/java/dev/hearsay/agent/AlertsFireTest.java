@@ -1,0 +1,237 @@
+package dev.hearsay.agent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.metrics.ClusterMetrics;
+import dev.hearsay.api.service.Check;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.net.Await;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.wire.GossipKey;
+import dev.hearsay.wire.Keyring;
+import dev.hearsay.wire.WireConfig;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Produces the fault of every alert in running nodes, and has Prometheus evaluate the rule on what they export. Faults
+ * of the network run in virtual time, and those of disks and processes in real agents.
+ */
+@Timeout(180)
+@Tag("slow")
+@EnabledOnOs(OS.LINUX)
+class AlertsFireTest {
+    private static final Path RULES =
+            Path.of("../../deploy/prometheus/alerts.yaml").toAbsolutePath();
+    private static final String HOST = "127.0.79.21";
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final String KEY = "AAAAAAAAAAAAAAAAAAAAAA==";
+
+    /** The minutes before the fault, and after it: more than any rule waits. */
+    private static final int MINUTES = 13;
+
+    private static final Pattern SAMPLE = Pattern.compile("(?m)^(\\w+)(?:\\{(.*)})? (\\S+)$");
+
+    /** The value of each series in each minute. */
+    private final Map<String, List<String>> series = new TreeMap<>();
+
+    @TempDir
+    Path folder;
+
+    static Stream<String> alerts() throws IOException {
+        return Pattern.compile("alert: Hearsay(\\w+)")
+                .matcher(Files.readString(RULES))
+                .results()
+                .map(found -> found.group(1));
+    }
+
+    @ParameterizedTest
+    @MethodSource("alerts")
+    void firesAfterItsFaultAndNotBefore(String alert) throws Exception {
+        switch (alert) {
+            case "CutOff", "MembersDisagree", "MemberFailed" -> simulate(pool -> pool.isolate(0));
+            case "Unreachable" ->
+                simulate(pool -> pool.simulation()
+                        .cuts()
+                        .packets(pool.simulation().nodes(), pool.simulation().nodes()));
+            case "FalseSuspicions" ->
+                simulate(pool -> {
+                    for (int i = 0; i < 12; i++) {
+                        pool.isolate(0).run(Duration.ofSeconds(4)).heal().run(Duration.ofSeconds(10));
+                    }
+                });
+            case "NotEncrypted" ->
+                simulate(pool -> pool.clusters().forEach(node -> node.wire(wire -> WireConfig.PLAIN)));
+            case "Condition" ->
+                simulate(pool -> pool.await(pool.cluster(0).keys().use(GossipKey.parse(KEY)), MINUTE));
+            case "StateNearlyFull" -> simulate(pool -> write(pool, 80));
+            case "StateFull" -> simulate(pool -> write(pool, 101));
+            case "ClocksApart" -> simulate(pool -> pool.setClock(0, Duration.ofMinutes(5)));
+            case "ServiceDown" ->
+                simulate(pool -> pool.await(
+                        pool.cluster(0).services().register(Service.of("web", 80), Check.ttl(MINUTE)), MINUTE));
+            default -> disturbAgent(alert);
+        }
+        assertFires(alert);
+    }
+
+    @Test
+    void storeThatWasCutToNothingCountsAsDamaged() throws Exception {
+        disturbAgent("StoreEmptied");
+        assertFires("StoreDamaged");
+    }
+
+    private void simulate(Consumer<SimulatedClusters> fault) {
+        SimulatedClusters pool = SimulatedClusters.of(3)
+                .seed(1)
+                .together()
+                .wire(WireConfig.PLAIN.toBuilder()
+                        .keyring(Keyring.of(GossipKey.parse(KEY)))
+                        .build())
+                .state(StateConfig.DEFAULTS.with(limits -> limits.maxEntries = 100))
+                .start();
+        for (int minute = 0; minute < 2 * MINUTES; minute++) {
+            if (minute == MINUTES) {
+                fault.accept(pool);
+            }
+            pool.run(MINUTE);
+            for (Cluster node : pool.clusters()) {
+                PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+                new ClusterMetrics(node).bindTo(registry);
+                record(node.self().name(), registry.scrape(), minute, minute + 1);
+            }
+        }
+    }
+
+    private static void write(SimulatedClusters pool, int keys) {
+        for (int i = 0; i < keys; i++) {
+            var unused = pool.cluster(0).state().map("m", Codec.TEXT).put("k" + i, "v");
+        }
+    }
+
+    /** Scrapes an agent before and after the fault. Each scrape stands for all minutes of its half. */
+    private void disturbAgent(String fault) throws Exception {
+        Path store = folder.resolve("hearsay.state");
+        try (AgentProcess agent = startAgent()) {
+            agent.type("map", "put", "m", "k", "v");
+            record("a", scrape(agent), 0, MINUTES);
+            switch (fault) {
+                case "Down" -> agent.kill();
+                case "Overloaded" -> {
+                    agent.pause();
+                    // The pause is the fault.
+                    Thread.sleep(3000);
+                    agent.resume();
+                    Await.until(
+                            "it has noticed",
+                            MINUTE,
+                            () -> Long.parseLong(agent.figure("serf", "hearsay.lag_worst_minute_ms")) > 1000);
+                }
+                case "StoreMissing" -> {
+                    Files.delete(store);
+                    assertTrue(agent.type("map", "put", "m", "k", "w").contains("was deleted"));
+                }
+                case "StoreFailing" -> {
+                    assertEquals(
+                            0,
+                            new ProcessBuilder(
+                                            "prlimit",
+                                            "--fsize=1",
+                                            "--pid=" + agent.handle().pid())
+                                    .start()
+                                    .waitFor());
+                    agent.type("map", "put", "m", "k", "w");
+                    Await.until(
+                            "it has noticed", MINUTE, () -> agent.type("doctor").contains("store_failing"));
+                }
+                case "StoreDamaged", "StoreEmptied" -> {
+                    agent.kill();
+                    Files.write(store, new byte[fault.equals("StoreEmptied") ? 0 : 20_000]);
+                    try (AgentProcess again = startAgent()) {
+                        record("a", scrape(again), MINUTES, 2 * MINUTES);
+                    }
+                    return;
+                }
+                default -> throw new AssertionError("no test produces the fault of " + fault);
+            }
+            record("a", scrape(agent), MINUTES, 2 * MINUTES);
+        }
+    }
+
+    private AgentProcess startAgent() throws IOException {
+        return AgentProcess.startHearsay("a", HOST, "-probe-addr=" + HOST + ":7475", "-data-dir=" + folder);
+    }
+
+    private static String scrape(AgentProcess agent) {
+        try {
+            return agent.get(7475, "/metrics") + "up 1";
+        } catch (IOException e) {
+            return "up 0";
+        }
+    }
+
+    private void record(String instance, String metrics, int from, int to) {
+        SAMPLE.matcher(metrics).results().forEach(sample -> {
+            String name = "%s{job=\"shop\",instance=\"%s\",%s}"
+                    .formatted(sample.group(1), instance, Objects.toString(sample.group(2), ""));
+            List<String> values =
+                    series.computeIfAbsent(name, absent -> new ArrayList<>(Collections.nCopies(2 * MINUTES, "_")));
+            Collections.fill(values.subList(from, to), sample.group(3));
+        });
+    }
+
+    private void assertFires(String alert) throws Exception {
+        String fired = "sgn(count(count_over_time(ALERTS{alertname='Hearsay" + alert + "',alertstate='firing'}[1h])))";
+        List<Map<String, ?>> checks = new ArrayList<>();
+        checks.add(Map.of(
+                "expr",
+                fired,
+                "eval_time",
+                2 * MINUTES + "m",
+                "exp_samples",
+                List.of(Map.of("labels", "{}", "value", 1))));
+        // A busy machine really does stall an agent during its start.
+        if (!alert.equals("Overloaded")) {
+            checks.add(Map.of("expr", fired, "eval_time", (MINUTES - 1) + "m", "exp_samples", List.of()));
+        }
+        List<?> input = series.entrySet().stream()
+                .map(each -> Map.of("series", each.getKey(), "values", String.join(" ", each.getValue())))
+                .toList();
+        Path test = folder.resolve("test.json");
+        new ObjectMapper()
+                .writeValue(
+                        test.toFile(),
+                        Map.of(
+                                "rule_files",
+                                List.of(RULES.toString()),
+                                "tests",
+                                List.of(Map.of("interval", "1m", "input_series", input, "promql_expr_test", checks))));
+        AlertRulesTest.promtool("test", "rules", test.toString());
+    }
+}

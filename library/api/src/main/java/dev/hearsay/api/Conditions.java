@@ -1,0 +1,20 @@
+package dev.hearsay.api;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+
+/** The list of what is wrong with a node. Its log, its metrics and {@code hearsay doctor} report the same list. */
+public interface Conditions {
+    /**
+     * Returns the conditions of a node.
+     *
+     * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     */
+    static Conditions of(Cluster cluster) {
+        return requireNonNull(cluster, "cluster is null").feature(Conditions.class);
+    }
+
+    /** Returns an immutable list, which is empty for a healthy node. Any thread; it does not block, even after a stop. */
+    List<Condition> current();
+}

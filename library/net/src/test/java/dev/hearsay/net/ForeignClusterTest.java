@@ -1,0 +1,164 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.core.Config;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters with the same key and label stay apart when an address is reused, or a seed is wrong. */
+@Tag("slow")
+class ForeignClusterTest {
+    private static final Config RECONNECTS =
+            Nodes.FAST.toBuilder().reconnectInterval(Duration.ofMillis(100)).build();
+
+    private final Nodes nodes = Nodes.onOneLoop();
+    private final int port = Ports.free();
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    @Test
+    void strangerAtAFailedMembersAddressIsNotMergedByReconnectOrGossip() throws Exception {
+        Cluster prod = nodes.start(builder("prod-1"));
+        fail(prod, joined(atPort("prod-2"), prod));
+        Cluster staging = nodes.start(atPort("staging-1"));
+        awaitCondition(prod, "foreign_cluster");
+        assertAlone(staging);
+
+        prod.tag("news", "spreads to the failed member's address").join();
+        Await.until("the gossip arrives", () -> Nodes.stat(staging, "hearsay.pings_misdirected") > 0);
+        assertAlone(staging);
+        assertTrue(prod.member("staging-1").isEmpty());
+    }
+
+    @Test
+    void failedMemberThatRestartsWithoutSeedsIsReconnected() throws Exception {
+        Cluster first = nodes.start(builder("a"));
+        fail(first, joined(atPort("b"), first));
+        Nodes.awaitAlive(List.of(first, nodes.start(atPort("b"))), 2);
+    }
+
+    @Test
+    void splitHealsAfterOneSideWasReplacedMemberByMember() throws Exception {
+        Cluster kept = nodes.start(builder("kept"));
+        int otherPort = Ports.free();
+        Cluster first = joined(atPort("old-1"), kept);
+        fail(kept, joined(builder("old-2").bind("127.0.0.1", otherPort), kept));
+        fail(kept, first);
+        kept.wire(wire -> wire.toBuilder().label("split").build());
+
+        Cluster second = nodes.start(builder("old-2").bind("127.0.0.1", otherPort));
+        Cluster successor = joined(atPort("new-1"), second);
+        fail(successor, second);
+        Cluster last = joined(builder("new-2"), successor);
+        assertTrue(kept.member("new-1").isEmpty());
+
+        kept.wire(wire -> wire.toBuilder().label("").build());
+        Nodes.awaitAlive(List.of(kept, successor, last), 3);
+    }
+
+    @Test
+    void snapshotDoesNotLeadIntoAnotherCluster(@TempDir Path folder) throws Exception {
+        Path snapshot = Files.writeString(folder.resolve("snapshot"), "alive: prod-2 127.0.0.1:" + port + "\n");
+        Cluster staging = nodes.start(atPort("staging-1"));
+        Cluster prod = nodes.start(builder("prod-1").snapshotFile(snapshot, false));
+        awaitCondition(prod, "foreign_cluster");
+        awaitCondition(prod, "cut_off");
+        assertAlone(prod);
+        assertAlone(staging);
+
+        staging.close();
+        Nodes.awaitAlive(List.of(prod, nodes.start(atPort("prod-2"))), 2);
+        Await.until("it is no longer cut off", () -> Nodes.stat(prod, "hearsay.condition_cut_off") == 0);
+    }
+
+    @Test
+    void otherDatacenterIsRefusedEvenThroughAMemberThatNamesNone() throws Exception {
+        Cluster prod = nodes.start(builder("prod-1").datacenter("prod"));
+        joined(builder("prod-2").datacenter("PROD"), prod);
+        Cluster application = joined(builder("application"), prod);
+        Cluster staging = nodes.start(builder("staging-1").datacenter("staging"));
+        staging.tag("keeps", "its datacenter").join();
+        for (Cluster seed : List.of(prod, application)) {
+            String failures = staging.join(Nodes.address(seed)).join().failures();
+            assertTrue(failures.contains("wrong datacenter 'staging', not of 'prod'"), failures);
+            awaitCondition(seed, "foreign_cluster");
+            assertTrue(seed.member("staging-1").isEmpty());
+        }
+        assertAlone(staging);
+    }
+
+    @Test
+    void memberThatMovesToAnotherDatacenterIsNotReconnected() throws Exception {
+        Cluster prod = nodes.start(builder("a").datacenter("prod"));
+        fail(prod, joined(atPort("b").datacenter("prod"), prod));
+        Cluster moved = nodes.start(atPort("b").datacenter("staging"));
+        prod.tag("news", "spreads to the failed member's address").join();
+        awaitCondition(prod, "foreign_cluster");
+        awaitCondition(moved, "foreign_cluster");
+        assertAlone(moved);
+    }
+
+    @Test
+    void mixedPoolSurvivesItsUpgradeWithAWarning() throws Exception {
+        Cluster us = nodes.start(builder("a").datacenter("us"));
+        fail(us, joined(atPort("b"), us));
+        Cluster eu = joined(atPort("b").datacenter("eu"), us);
+        Nodes.awaitAlive(List.of(us, eu, joined(builder("c").datacenter("eu"), us)), 3);
+        awaitCondition(us, "datacenters_mixed");
+        awaitCondition(eu, "datacenters_mixed");
+    }
+
+    @Test
+    void nodeThatAdvertisesItsSeedsAddressIsNoClusterOfOne() {
+        String seed = Nodes.address(nodes.start(builder("seed")));
+        awaitCondition(nodes.start(builder("copy").advertise(seed).seeds(seed)), "cut_off");
+    }
+
+    @Test
+    void tagsThatLeaveNoRoomForTheDatacenterAreReported() {
+        awaitCondition(
+                nodes.start(builder("a").tag("k", "v".repeat(498)).datacenter("prod")), "datacenter_unannounced");
+    }
+
+    private static Hearsay.Builder builder(String name) {
+        return Nodes.builder(name).config(RECONNECTS);
+    }
+
+    private Hearsay.Builder atPort(String name) {
+        return builder(name).bind("127.0.0.1", port);
+    }
+
+    private Cluster joined(Hearsay.Builder builder, Cluster seed) throws Exception {
+        Cluster node = nodes.start(builder);
+        Nodes.join(node, seed);
+        Nodes.awaitStatus(seed, node.self().name(), ClusterMember.Status.ALIVE);
+        return node;
+    }
+
+    private static void fail(Cluster observer, Cluster node) {
+        node.close();
+        Nodes.awaitStatus(observer, node.self().name(), ClusterMember.Status.FAILED);
+    }
+
+    private static void assertAlone(Cluster node) {
+        assertEquals(1, node.members().size(), node.members()::toString);
+    }
+
+    private static void awaitCondition(Cluster node, String name) {
+        Await.until(node + " has " + name, () -> Nodes.stat(node, "hearsay.condition_" + name) == 1);
+    }
+}

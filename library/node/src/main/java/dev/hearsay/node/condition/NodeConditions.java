@@ -1,0 +1,187 @@
+package dev.hearsay.node.condition;
+
+import dev.hearsay.api.Condition;
+import dev.hearsay.api.Conditions;
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Reach;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.ReachAdvice;
+import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.wire.KeyFingerprint;
+import dev.hearsay.wire.Keyring;
+import dev.hearsay.wire.Trailer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Offers a node's conditions to the application and to other members, and keeps those that follow from its member list. */
+public final class NodeConditions implements Conditions, Feature {
+    private final FeatureContext context;
+    private final ConditionList list;
+    private final Supplier<String> version;
+    private Reach reach = Reach.REACHED;
+    private long checkedMembers = -1;
+
+    public NodeConditions(FeatureContext context, Supplier<String> version) {
+        this.context = context;
+        this.list = context.loop().conditions();
+        this.version = version;
+    }
+
+    /** Lets the node answer {@link MemberReport#REQUEST}. */
+    public static void answer(FeatureContext context, Requests requests) {
+        requests.register(
+                MemberReport.REQUEST,
+                request -> CompletableFuture.completedFuture(
+                        context.feature(NodeConditions.class).report().encode()));
+    }
+
+    @Override
+    public List<Condition> current() {
+        return list.current();
+    }
+
+    /** Returns the list, to which the process around the node adds its own conditions. */
+    public ConditionList list() {
+        return list;
+    }
+
+    /** Counts the node as cut off until it has met another member. Any thread. */
+    public void expectOthers(String detail, String remedy) {
+        context.loop().command(() -> {
+            if (context.loop().snapshot().live() <= 1) {
+                list.raiseQuietly(ConditionKind.CUT_OFF, detail, remedy);
+            }
+        });
+    }
+
+    /** Returns this node's report. Any thread. */
+    public MemberReport report() {
+        NodeSetup setup = context.setup();
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("datacenter", setup.datacenter());
+        settings.put("voters", String.join(",", setup.voters().names()));
+        settings.put("profile", "a probe every " + time(setup.config().protocolPeriodNanos()));
+        settings.put("reconnect_timeout", time(setup.config().reapFailedAfterNanos()));
+        Keyring keys = context.loop().wire().keyring();
+        settings.put("encrypt_key", keys == null ? "none" : "fingerprint " + KeyFingerprint.of(keys.primary()));
+        if (setup.state().enabled()) {
+            settings.put("state_max_entries", String.valueOf(setup.state().maxEntries()));
+            settings.put("state_max_bytes", String.valueOf(setup.state().maxBytes()));
+            settings.put("state_max_value", String.valueOf(setup.state().maxValueBytes()));
+            settings.put("state_grace", time(setup.state().graceNanos()));
+        }
+        settings.values().removeIf(String::isEmpty);
+        return new MemberReport(version.get(), settings, current());
+    }
+
+    private static String time(long nanos) {
+        return Durations.text(Duration.ofNanos(nanos));
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        list.addFigures(figures);
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        PublishedView view = context.loop().snapshot();
+        for (Event event : events) {
+            if (event instanceof Event.ReachChanged changed) {
+                reach = changed.reach();
+                ReachAdvice.tell(context.name(), changed, view.live(), list);
+            } else if (event instanceof Event.MergeRefused refused) {
+                list.observe(
+                        ConditionKind.FOREIGN_CLUSTER,
+                        "does not merge with the cluster of '" + refused.node() + "' at " + refused.address() + ": "
+                                + refused.reason(),
+                        "check the seeds and the datacenter of both sides, and force-leave a member that is gone for good");
+            } else if (event instanceof Event.NameConflict conflict
+                    && conflict.member().name().equals(context.name())) {
+                list.observe(
+                        ConditionKind.NAME_CONFLICT,
+                        "the process at " + conflict.claimant() + " claims this node's name",
+                        "give each member its own name");
+            }
+        }
+        checkMembers();
+    }
+
+    /** A node hears no event about its own start. */
+    @Override
+    public void onTurnEnd() {
+        if (checkedMembers < 0 && !context.setup().datacenter().isEmpty()) {
+            checkMembers();
+        }
+    }
+
+    private void checkMembers() {
+        PublishedView view = context.loop().snapshot();
+        if (view.version() != checkedMembers) {
+            checkedMembers = view.version();
+            if (view.live() > 1 && reach != Reach.ALONE) {
+                list.clear(ConditionKind.CUT_OFF);
+                list.clear(ConditionKind.KEY_REFUSED);
+            }
+            if (!context.setup().datacenter().isEmpty()) {
+                checkDatacenters(view);
+            }
+            if (!context.setup().voters().names().isEmpty()) {
+                checkVoters(view);
+            }
+        }
+    }
+
+    private void checkDatacenters(PublishedView view) {
+        String own = context.setup().datacenter();
+        if (Trailer.datacenter(view.self().meta()).isEmpty()) {
+            list.raise(
+                    ConditionKind.DATACENTER_UNANNOUNCED,
+                    "its tags leave no room for the datacenter's name, so other datacenters can join it",
+                    "shorten the tags");
+        } else {
+            list.clear(ConditionKind.DATACENTER_UNANNOUNCED);
+        }
+        for (Member member : view.members().subList(0, view.live())) {
+            String other = Trailer.datacenter(member.meta());
+            if (!other.isEmpty() && !other.equals(own)) {
+                list.raise(
+                        ConditionKind.DATACENTERS_MIXED,
+                        "member '" + member.name() + "' of datacenter '" + other
+                                + "' shares keys and services with this node of '" + own + "'",
+                        "give all members one datacenter, or set allow_mixed_datacenters on all");
+                return;
+            }
+        }
+        list.clear(ConditionKind.DATACENTERS_MIXED);
+    }
+
+    private void checkVoters(PublishedView view) {
+        Voters own = context.setup().voters();
+        for (Member member : view.members()) {
+            int other = member.claimed() == MemberState.LEFT ? 0 : Trailer.voters(member.meta());
+            if (other != 0 && other != own.digest()) {
+                list.raise(
+                        ConditionKind.VOTERS_DIFFER,
+                        "member '" + member.name() + "' names other voters than " + own.names()
+                                + ", so no lease is granted or renewed",
+                        "give it the same voters, or have it leave");
+                return;
+            }
+        }
+        list.clear(ConditionKind.VOTERS_DIFFER);
+    }
+}

@@ -1,0 +1,39 @@
+package dev.hearsay.node.runtime;
+
+import java.util.Locale;
+
+/** What can be wrong with a node, the gravest first. The names are public: docs/conditions.md describes each. */
+public enum ConditionKind {
+    BROKEN,
+    KEY_REFUSED,
+    CUT_OFF,
+    ADDRESS_LOST,
+    UNREACHABLE,
+    NO_UDP,
+    OFTEN_SUSPECTED,
+    STORE_MISSING,
+    STORE_FAILING,
+    STORE_DAMAGED,
+    STATE_FULL,
+    STATE_NEARLY_FULL,
+    FETCH_FAILING,
+    CLOCK_OFF,
+    VOTERS_DIFFER,
+    NAME_CONFLICT,
+    KEY_MISMATCH,
+    LABEL_MISMATCH,
+    FOREIGN_CLUSTER,
+    SOURCE_NOT_ALLOWED,
+    DATACENTERS_MIXED,
+    DATACENTER_UNANNOUNCED,
+    KEYS_NOT_KEPT,
+    STORE_EXPOSED,
+    FILES_EXPOSED,
+    RPC_OPEN,
+    RESTART_NEEDED;
+
+    /** Returns the name that users see. */
+    public String text() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}
