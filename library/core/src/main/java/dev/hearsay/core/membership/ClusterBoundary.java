@@ -46,6 +46,16 @@ public final class ClusterBoundary {
         return false;
     }
 
+    /**
+     * Returns whether the list is that of a lone node without shared state at a remembered address, such as a renamed
+     * member. It brings neither a cluster nor data, so a snapshot leads to it as in earlier releases.
+     */
+    public boolean isEmptySuccessor(List<Claim> claims) {
+        return claims.size() == 1
+                && remembered.containsValue(claims.get(0).address())
+                && !peers.can(new Member(claims.get(0), false, 0), Peers.Ability.STATE);
+    }
+
     /** Returns the refusal if these members belong to another datacenter, otherwise null. */
     public Event.@Nullable MergeRefused checkDatacenter(List<Claim> claims) {
         Set<String> theirs = new HashSet<>();

@@ -257,6 +257,9 @@ public final class AntiEntropy {
                 || membership.boundary().sharesMember(claims)) {
             return foreign;
         }
+        if (exchange.join != NO_JOIN && membership.boundary().isEmptySuccessor(claims)) {
+            return null;
+        }
         String name = "";
         for (Claim claim : claims) {
             if (claim.state().live() && claim.address().equals(exchange.with)) {
