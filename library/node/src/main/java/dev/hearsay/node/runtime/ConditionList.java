@@ -5,6 +5,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,8 @@ public final class ConditionList {
     private final Map<ConditionKind, Slot> slots = new EnumMap<>(ConditionKind.class);
 
     private static final class Slot {
-        final LogLimit lines = new LogLimit();
+        /** By remedy, so that one cause does not hide another. */
+        final Map<String, LogLimit> lines = new TreeMap<>();
 
         @Nullable Condition condition;
 
@@ -68,13 +70,14 @@ public final class ConditionList {
         put(kind, detail, remedy);
     }
 
-    /** Lists an incident for three minutes, and logs at most one of its kind a minute. */
+    /** Lists an incident for three minutes, and logs at most one a minute for each remedy, which must be a constant. */
     public synchronized void observe(ConditionKind kind, String detail, String remedy) {
         long now = clock.getAsLong();
         Slot slot = put(kind, detail, remedy);
         slot.expires = now + INCIDENT_NANOS;
-        if (slot.lines.pass(now)) {
-            warn(slot, slot.lines.takeHeldBack());
+        LogLimit lines = slot.lines.computeIfAbsent(remedy, absent -> new LogLimit());
+        if (lines.pass(now)) {
+            warn(slot, lines.takeHeldBack());
         }
     }
 

@@ -60,6 +60,14 @@ final class Differences {
                     "Warning: the agent knows no member named 'nosuch'",
                     "force-leave of an unknown name",
                     "prune of an unknown name"),
+            commands(
+                    "unsaved-keys",
+                    "it does not save its keys",
+                    "install a key",
+                    "install it again",
+                    "use a key",
+                    "remove a key",
+                    "remove a key that nobody has"),
             commands("monitor-events", "\tPayload: \"here\"\n", "monitor"));
 
     private Differences() {}
