@@ -1,11 +1,13 @@
 # shellcheck shell=sh disable=SC2154,SC3013 # who reads this file sets those variables; each sh has -nt
 # Starts the JVM with what Hearsay needs. The checkout's ./hearsay and the installed one read this file; each sets
 #
-#   jar         the program
-#   archives    the folder for archives of loaded classes; used where it can be read, filled where it can be written
-#   called      how people call it, for texts that tell them to
+#   _hs_jar         the program
+#   _hs_archives    the folder for archives of loaded classes; used where it can be read, filled where it can be written
+#   _hs_called      how people call it, for texts that tell them to
 #
 # and then calls launch with the arguments.
+#
+# Every variable begins with _hs_. Setting one that the caller exports would change it for handlers, checks and lock's command.
 
 fail() {
     printf 'hearsay: %s\n' "$*" >&2
@@ -15,85 +17,85 @@ fail() {
 # Sets java, and which one that is, as it says itself in a file: version, as 17, and release, the build; empty if it does not.
 find_java() {
     if [ -n "${JAVA_HOME:-}" ]; then
-        java=$JAVA_HOME/bin/java
-        [ -x "$java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no $java"
+        _hs_java=$JAVA_HOME/bin/java
+        [ -x "$_hs_java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no $_hs_java"
     else
-        java=$(command -v java) || fail "no java found. Install one, 17 or newer, or set JAVA_HOME"
+        _hs_java=$(command -v java) || fail "no java found. Install one, 17 or newer, or set JAVA_HOME"
     fi
-    java_home=$(readlink -f "$java" 2>/dev/null) || java_home=$java
-    java_home=${java_home%/bin/java}
-    release=
-    version=
-    [ -r "$java_home/release" ] || return 0
-    while IFS='=' read -r key value; do
-        value=${value#\"}
-        case $key in
-            JAVA_VERSION) version=${value%\"} ;;
-            JAVA_RUNTIME_VERSION) release=${value%\"} ;;
+    _hs_java_home=$(readlink -f "$_hs_java" 2>/dev/null) || _hs_java_home=$_hs_java
+    _hs_java_home=${_hs_java_home%/bin/java}
+    _hs_release=
+    _hs_version=
+    [ -r "$_hs_java_home/release" ] || return 0
+    while IFS='=' read -r _hs_key _hs_value; do
+        _hs_value=${_hs_value#\"}
+        case $_hs_key in
+            JAVA_VERSION) _hs_version=${_hs_value%\"} ;;
+            JAVA_RUNTIME_VERSION) _hs_release=${_hs_value%\"} ;;
         esac
-    done <"$java_home/release"
-    version=${version#1.}
-    version=${version%%[!0-9]*}
-    [ "${version:-17}" -ge 17 ] || fail "$java is version $version; Hearsay needs 17 or newer (set JAVA_HOME)"
+    done <"$_hs_java_home/release"
+    _hs_version=${_hs_version#1.}
+    _hs_version=${_hs_version%%[!0-9]*}
+    [ "${_hs_version:-17}" -ge 17 ] || fail "$_hs_java is version $_hs_version; Hearsay needs 17 or newer (set JAVA_HOME)"
 }
 
 # An archive of loaded classes saves much of a short command's time. It belongs to one build of Java and one jar; without
 # it all works, slower. The first run lists the classes, the second archives them: older Javas cannot do it in one for all.
 make_archive() {
-    new=$archives/.new.$$
-    if "$java" -Xshare:off -XX:DumpLoadedClassList="$new.classes" -XX:+UseSerialGC -jar "$jar" "warm-up$kind" &&
-        "$java" -Xshare:dump -XX:+UseG1GC -XX:SharedClassListFile="$new.classes" -XX:SharedArchiveFile="$new" -jar "$jar"; then
+    _hs_new=$_hs_archives/.new.$$
+    if "$_hs_java" -Xshare:off -XX:DumpLoadedClassList="$_hs_new.classes" -XX:+UseSerialGC -jar "$_hs_jar" "warm-up$_hs_kind" &&
+        "$_hs_java" -Xshare:dump -XX:+UseG1GC -XX:SharedClassListFile="$_hs_new.classes" -XX:SharedArchiveFile="$_hs_new" -jar "$_hs_jar"; then
         # Those of earlier builds of this Java.
-        rm -f "${archive%@*}@"*
-        mv -f "$new" "$archive"
-    elif [ ! -s "$archive" ]; then
+        rm -f "${_hs_archive%@*}@"*
+        mv -f "$_hs_new" "$_hs_archive"
+    elif [ ! -s "$_hs_archive" ]; then
         # Not again at each start.
-        : >"$archive"
+        : >"$_hs_archive"
     fi
-    rm -f "$new" "$new.classes"
+    rm -f "$_hs_new" "$_hs_new.classes"
 } >/dev/null 2>&1 </dev/null
 
 # Whether the kernel gives huge pages to those who ask. Java warns if it asks in vain.
 has_huge_pages() {
-    read -r modes </sys/kernel/mm/transparent_hugepage/enabled && [ "${modes#*\[madvise]}" != "$modes" ]
+    read -r _hs_modes </sys/kernel/mm/transparent_hugepage/enabled && [ "${_hs_modes#*\[madvise]}" != "$_hs_modes" ]
 } 2>/dev/null
 
 # Runs the program with the options that suit the command.
 launch() {
     find_java
     # A project's members have an archive of their own: every agent would hold their classes in memory.
-    case ${1:-} in mcp | tasks) kind=-mcp ;; *) kind= ;; esac
-    archive=$archives/java$version$kind@$release.jsa
+    case ${1:-} in mcp | tasks) _hs_kind=-mcp ;; *) _hs_kind= ;; esac
+    _hs_archive=$_hs_archives/java$_hs_version$_hs_kind@$_hs_release.jsa
     # An agent starts at once, in any case.
-    if [ ! "$archive" -nt "$jar" ] && [ "${1:-}" != agent ] && mkdir -p "$archives" 2>/dev/null && [ -w "$archives" ]; then
+    if [ ! "$_hs_archive" -nt "$_hs_jar" ] && [ "${1:-}" != agent ] && mkdir -p "$_hs_archives" 2>/dev/null && [ -w "$_hs_archives" ]; then
         if [ "${1:-}" = mcp ]; then
             # An assistant gives its server only seconds to start. Of several that start at once, one makes the archive.
             (
                 if command -v flock; then flock -n 9 || exit; fi
                 make_archive &
-            ) >/dev/null 2>&1 </dev/null 9<"$jar"
+            ) >/dev/null 2>&1 </dev/null 9<"$_hs_jar"
         else
             [ -t 2 ] && printf 'hearsay: preparing faster starts, once\n' >&2
             make_archive
         fi
     fi
 
-    command=${1:-}
-    user_options="${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+    _hs_command=${1:-}
+    _hs_user_options="${HEARSAY_OPTS:-} ${JDK_JAVA_OPTIONS:-} ${JAVA_TOOL_OPTIONS:-} ${_JAVA_OPTIONS:-}"
     # With -jar, Java indexes the jar to read its manifest. A short command needs nothing from there.
     case "${*:-} " in
-        agent\ * | sim\ * | demo\ * | lab\ * | monitor\ * | state*\ watch\ *) set -- -jar "$jar" "$@" ;;
-        *) set -- -cp "$jar" dev.hearsay.agent.Main "$@" ;;
+        agent\ * | sim\ * | demo\ * | lab\ * | monitor\ * | state*\ watch\ *) set -- -jar "$_hs_jar" "$@" ;;
+        *) set -- -cp "$_hs_jar" dev.hearsay.agent.Main "$@" ;;
     esac
     # shellcheck disable=SC2086 # HEARSAY_OPTS holds several options
     set -- ${HEARSAY_OPTS:-} "$@"
-    case $command in
+    case $_hs_command in
         agent | mcp | tasks)
             # The heap starts small and grows with the cluster.
-            collector=Serial
+            _hs_collector=Serial
             set -- -XX:InitialRAMPercentage=0 -XX:NewSize=1m -XX:MarkSweepDeadRatio=0 -XX:StringTableSize=4096 "$@"
             # Java warns if these sizes do not fit the user's heap or collector.
-            case $user_options in
+            case $_hs_user_options in
                 *-Xms* | *-Xmn* | *-XX:Initial* | *-XX:*New* | *-XX:MinHeapSize* | *+Use*GC*) ;;
                 *) set -- -XX:OldSize=3m -XX:NewRatio=5 "$@" ;;
             esac
@@ -105,17 +107,17 @@ launch() {
             # glibc keeps the memory that the compilers have freed until it is asked. Elsewhere Java warns of this option.
             [ -e /etc/ld.so.cache ] && set -- -XX:TrimNativeHeapInterval=30000 "$@"
             # These two must start quickly, and their standard output is not for the JVM's own messages.
-            [ "$command" = agent ] || set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 \
+            [ "$_hs_command" = agent ] || set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 \
                 -Xlog:disable -Xlog:all=error:stderr -XX:+DisplayVMOutputToStderr "$@"
             ;;
         demo)
             # It passes its options on to its agents.
-            collector=Serial
+            _hs_collector=Serial
             set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 "$@"
             ;;
         sim)
             # A simulation of many members fills the memory, and nothing waits for its pauses.
-            collector=Parallel
+            _hs_collector=Parallel
             # With full inlining, compiling takes as long as a run of 1,000 members.
             set -- -XX:MaxRAMPercentage=70 -XX:InlineSmallCode=500 -XX:FreqInlineSize=50 "$@"
             # By default the young generation grows to gigabytes, whose page faults cost more than the collections saved.
@@ -126,35 +128,37 @@ launch() {
         *)
             # What ends at once needs neither the optimizing compiler nor random addresses for its classes. Java 17 takes
             # its module graph from the archive only with G1. A list of 10,000 members fits the young generation.
-            collector=G1
+            _hs_collector=G1
             set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 -XX:NewSize=64m "$@"
+            # The JVM answers QUIT with a thread dump, and standard output belongs to lock's command.
+            [ "$_hs_command" = lock ] && set -- -XX:+DisplayVMOutputToStderr "$@"
             # A long list spends much of its time in page faults.
-            [ "$command" = members ] && has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
+            [ "$_hs_command" = members ] && has_huge_pages && set -- -XX:+UseTransparentHugePages "$@"
             ;;
     esac
     # Java refuses to start with two collectors.
-    case $user_options in
+    case $_hs_user_options in
         *+UseSerialGC* | *+UseParallelGC* | *+UseG1GC* | *+UseZGC* | *+UseShenandoahGC*) ;;
-        *) set -- "-XX:+Use${collector}GC" "$@" ;;
+        *) set -- "-XX:+Use${_hs_collector}GC" "$@" ;;
     esac
     # Not every build of Java has all these options, so unknown ones are ignored. A mistake in the user's must not be:
     # with -Xinternalversion, Java checks them and starts nothing.
     if [ -n "${HEARSAY_OPTS:-}" ]; then
         # shellcheck disable=SC2086
-        complaint=$("$java" -XX:+UnlockDiagnosticVMOptions $HEARSAY_OPTS -Xinternalversion 2>&1 </dev/null) ||
-            fail "Java refuses HEARSAY_OPTS: $complaint"
+        _hs_complaint=$("$_hs_java" -XX:+UnlockDiagnosticVMOptions $HEARSAY_OPTS -Xinternalversion 2>&1 </dev/null) ||
+            fail "Java refuses HEARSAY_OPTS: $_hs_complaint"
     fi
-    [ "$command" = sim ] || set -- -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "$@"
-    [ -s "$archive" ] && set -- -XX:SharedArchiveFile="$archive" -Xlog:disable -Xlog:all=error:stderr "$@"
+    [ "$_hs_command" = sim ] || set -- -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "$@"
+    [ -s "$_hs_archive" ] && set -- -XX:SharedArchiveFile="$_hs_archive" -Xlog:disable -Xlog:all=error:stderr "$@"
     [ -t 1 ] && set -- -Dhearsay.terminal=true "$@"
     [ -t 2 ] && set -- -Dhearsay.terminal.err=true "$@"
 
     # Java reads arguments and writes output in the locale's encoding: without UTF-8, an event's payload would lose its
     # letters. The agent's event handlers get back what was there.
-    set -- "$java" -XX:-UsePerfData -Xshare:auto -Dhearsay.command="$called" -Dhearsay.lc_all="${LC_ALL-}" "$@"
+    set -- "$_hs_java" -XX:-UsePerfData -Xshare:auto -Dhearsay.command="$_hs_called" -Dhearsay.lc_all="${LC_ALL-}" "$@"
     export LC_ALL=C.UTF-8
     # A shell starts background jobs with SIGINT ignored, and Java then never hears it: "agent & ... kill -INT" would not leave.
-    case $command in
+    case $_hs_command in
         agent | lab | tasks) env --default-signal=INT true 2>/dev/null && set -- env --default-signal=INT "$@" ;;
     esac
     exec "$@"

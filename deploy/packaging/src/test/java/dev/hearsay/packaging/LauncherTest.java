@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -158,6 +159,29 @@ class LauncherTest {
         assertTrue(run("state", "watch").contains("-jar"));
         assertTrue(run("state", "-format=json", "watch", "-type=map").contains("-jar"));
         assertFalse(run("state", "list").contains("-jar"));
+    }
+
+    @Test
+    void exportedVariablesArriveUnchanged() throws Exception {
+        executable(java.resolve("bin/java"), "#!/bin/sh\nenv\n");
+        ProcessBuilder builder =
+                new ProcessBuilder(dir.resolve("a place/bin/hearsay").toString(), "lock");
+        // Every word of the scripts, so that a variable of the future is among them.
+        String scripts = Files.readString(Path.of("bin/hearsay")) + Files.readString(Path.of("lib/launch.sh"));
+        List<String> names = Pattern.compile("(?:\\b|_hs_)([a-z]\\w*)")
+                .matcher(scripts)
+                .results()
+                .map(word -> word.group(1))
+                .distinct()
+                .toList();
+        names.forEach(name -> builder.environment().put(name, "7"));
+        builder.environment().put("JAVA_HOME", java.toString());
+        List<String> seen = new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+        assertEquals(
+                List.of(),
+                names.stream().filter(name -> !seen.contains(name + "=7")).toList());
     }
 
     private void release(String build) throws IOException {
