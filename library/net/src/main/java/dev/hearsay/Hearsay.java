@@ -24,7 +24,6 @@ import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
 import dev.hearsay.node.join.Seed;
-import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.Capability;
@@ -167,14 +166,36 @@ public final class Hearsay {
 
         /**
          * The members that vote on {@linkplain dev.hearsay.api.lease.Lease leases}: usually three or five, with names
-         * that outlast restarts. Give the same names to the voters and to every member that takes leases. While two
-         * members name different voters, no lease is granted or renewed. One string may have several names, with commas
+         * that outlast restarts. Give the same names to the voters and to every member that takes leases. A member that
+         * joins with another list gets no lease. One string may have several names, with commas
          * between them. The setting takes 8 bytes from the {@linkplain #tag tags}. Default: none, and so no leases.
          *
          * @throws IllegalArgumentException if a name is repeated, or there are more than nine
          */
         public Builder voters(String... names) {
-            settings.voters = Voters.parse(Arrays.asList(requireNonNull(names, "names is null")));
+            settings.voters = settings.voters.withNames(Arrays.asList(requireNonNull(names, "names is null")));
+            return this;
+        }
+
+        /**
+         * The group whose leases this member takes. Each group has its own {@link #voters} and its own lease names, so that
+         * several services can share a pool. It takes 4 more bytes from the tags. Default: empty, the unnamed group.
+         *
+         * @throws IllegalArgumentException unless it has at most 64 ASCII letters, digits, dots, dashes and underscores
+         */
+        public Builder leaseGroup(String group) {
+            settings.voters = settings.voters.withGroup(group);
+            return this;
+        }
+
+        /**
+         * The longest {@linkplain dev.hearsay.api.lease.Leases#withTerm term} of a lease. A voter abstains for this long after
+         * its start. Like {@link #voters}, it must be the same in the whole group. Default 5 s.
+         *
+         * @throws IllegalArgumentException unless it is 5 s to 5 minutes
+         */
+        public Builder maxLeaseTerm(Duration term) {
+            settings.voters = settings.voters.withMaxTerm(term);
             return this;
         }
 

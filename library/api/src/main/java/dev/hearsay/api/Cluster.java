@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A running node: its view of the cluster, and what an application can do there.
  *
+ * <p>Beyond membership, events and queries, it offers {@linkplain #state shared state}, {@linkplain #services services},
+ * {@linkplain #request requests} and {@linkplain #topic topics}. Other capabilities have an {@code of(cluster)} of their
+ * own: {@link dev.hearsay.api.lease.Leases} for locks and leaders, {@link dev.hearsay.api.lease.Cooldowns} for jobs that
+ * must not repeat, {@link Partitions} for sharding, and {@link Conditions} for what is wrong with the node.
+ *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} blocks. Reads come from an
  * immutable snapshot, which the node publishes after each change.
  *

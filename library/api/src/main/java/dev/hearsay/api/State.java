@@ -5,8 +5,10 @@ import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 
 /**
  * The data that all members share: facts that each member states about itself, and maps, sets, counters and registers
@@ -91,6 +93,14 @@ public interface State {
 
         /** Removes a key. Completes with whether it was there. */
         CompletableFuture<Boolean> remove(String key);
+
+        /**
+         * Subscribes to this map's changes from now on, as {@link State#watch} does. The listener gets the key and the new
+         * value, which is empty after a removal. A value that the codec cannot read is logged and skipped.
+         */
+        default Subscription watch(BiConsumer<String, Optional<V>> listener) {
+            throw new UnsupportedOperationException("this map cannot be watched");
+        }
     }
 
     /** A set that all members share. */

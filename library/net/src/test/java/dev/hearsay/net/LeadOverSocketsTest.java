@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +59,30 @@ class LeadOverSocketsTest {
             assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isPresent());
         } finally {
             first.mayReturn.complete(null);
+        }
+    }
+
+    @Test
+    void closingNodeRenewsUntilItsJobHasReturned() throws Exception {
+        Job job = new Job();
+        try (Cluster a = Nodes.builder("a").voters("a").start()) {
+            Cluster b = Nodes.builder("b")
+                    .voters("a")
+                    .seeds(Nodes.address(a))
+                    .leaveOnClose(Duration.ofMinutes(2))
+                    .start();
+            Leases.of(b).lead("job", job);
+            job.began.get(60, SECONDS);
+            CompletableFuture<Void> closed = CompletableFuture.runAsync(b::close);
+            assertTrue(Leases.of(a)
+                    .tryHold("job", Duration.ofSeconds(12))
+                    .get(60, SECONDS)
+                    .isEmpty());
+            job.mayReturn.complete(null);
+            closed.get(60, SECONDS);
+            assertTrue(Leases.of(a).tryHold("job").get(60, SECONDS).isPresent());
+        } finally {
+            job.mayReturn.complete(null);
         }
     }
 }

@@ -18,7 +18,8 @@ import java.util.Set;
  * the first byte and its lowest bit first; bits that mean nothing here are ignored. One of version 2 says that the
  * member stops and within how many seconds it will be back: 2 bytes, the highest first. One of version 3
  * has a digest of the voters that the member names: 4 bytes. One of version 4 has the name of its datacenter, in
- * ASCII. A record of another version, or
+ * ASCII. One of version 5 replaces version 3 in a named lease group: digests of the group and of its voters, 4 bytes
+ * each. A record of another version, or
  * length, is skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded
  * one node at a time.
  *
@@ -41,6 +42,8 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int VOTERS_VERSION = 3;
     private static final int VOTERS_BYTES = 4;
     private static final int DATACENTER_VERSION = 4;
+    private static final int GROUP_VERSION = 5;
+    private static final int GROUP_BYTES = 8;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -72,7 +75,9 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
                 read(meta, body, end, found);
             } else if (version == RESTART_VERSION && end - body == RESTART_BYTES) {
                 restart = Math.min(u16(meta, body), MAX_RESTART_SECONDS);
-            } else if (version != DATACENTER_VERSION && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)) {
+            } else if (version != DATACENTER_VERSION
+                    && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)
+                    && (version != GROUP_VERSION || end - body != GROUP_BYTES)) {
                 skipped++;
             }
             at = end;
@@ -101,14 +106,44 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
 
     /** Returns the digest of the voters that a member names, or 0 if it names none. Never throws. */
     public static int voters(Bytes meta) {
+        int body = find(meta, VOTERS_VERSION, VOTERS_BYTES);
+        return body < 0 ? 0 : s32(meta, body);
+    }
+
+    /**
+     * Returns the metadata with the digests of a lease group's name and of its voters.
+     *
+     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
+     */
+    public static Bytes announceGroupVoters(Bytes meta, int group, int digest) {
+        return append(
+                meta,
+                "the digest of the voters",
+                GROUP_VERSION,
+                GROUP_BYTES,
+                (long) group << 32 | Integer.toUnsignedLong(digest));
+    }
+
+    /** Returns the digest of the voters that a member names in that group, or 0 if it is not in it. Never throws. */
+    public static int groupVoters(Bytes meta, int group) {
+        int body = find(meta, GROUP_VERSION, GROUP_BYTES);
+        return body < 0 || s32(meta, body) != group ? 0 : s32(meta, body + Integer.BYTES);
+    }
+
+    /** Returns where the body of such a record begins, or -1. */
+    private static int find(Bytes meta, int version, int length) {
         int at = Tags.end(meta);
-        while (at + HEADER + VOTERS_BYTES <= meta.length() && u16(meta, at) == MAGIC) {
-            if (u8(meta, at + 2) == VOTERS_VERSION && u8(meta, at + 3) == VOTERS_BYTES) {
-                return u16(meta, at + HEADER) << 16 | u16(meta, at + HEADER + 2);
+        while (at + HEADER + length <= meta.length() && u16(meta, at) == MAGIC) {
+            if (u8(meta, at + 2) == version && u8(meta, at + 3) == length) {
+                return at + HEADER;
             }
             at += HEADER + u8(meta, at + 3);
         }
-        return 0;
+        return -1;
+    }
+
+    private static int s32(Bytes meta, int at) {
+        return u16(meta, at) << 16 | u16(meta, at + 2);
     }
 
     /** Returns the metadata with a datacenter's name, or unchanged if the name is empty or the tags leave no room for it. */
@@ -146,7 +181,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
         return out;
     }
 
-    private static Bytes append(Bytes meta, String what, int version, int length, int value) {
+    private static Bytes append(Bytes meta, String what, int version, int length, long value) {
         int size = meta.length() + HEADER + length;
         if (size > Limits.META_BYTES) {
             throw new IllegalArgumentException("the tags and capabilities take " + meta.length()

@@ -23,11 +23,11 @@ public record LeaseStatus(List<Voter> voters, List<Holder> leases, Optional<Stri
     public enum State {
         /** It votes. */
         READY("ready"),
-        /** It has started less than {@link Leases#TERM} ago. */
+        /** It has started less than the maximum term ago. */
         STARTING("starting"),
         /** It does not answer, is unknown, or runs a release without leases. */
         UNREACHABLE("unreachable"),
-        /** It names other voters, or knows a member that does. */
+        /** It names other voters, or abstains because other members do. */
         DISAGREES("disagrees"),
         /** Its wall clock is or was far from the others', so it renews leases but agrees to no new one. */
         CLOCK_SKEW("clock-skew");

@@ -3,12 +3,14 @@ package dev.hearsay.api.lease;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.RequestType;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /**
  * Gives a name to one member at a time, under one of two rules.
@@ -35,7 +37,7 @@ import java.util.concurrent.CompletableFuture;
  * {@link IllegalStateException} when the node closes. Cancelling a future withdraws the request.
  */
 public interface Leases {
-    /** How long a vote for a lease lasts, and how long a voter abstains after its start. */
+    /** How long a vote for a lease lasts, and how long a voter abstains after its start, by default. */
     Duration TERM = Duration.ofSeconds(5);
 
     /** The most bytes in a name. */
@@ -63,7 +65,32 @@ public interface Leases {
         void run(Lease lease) throws Exception;
     }
 
+    /** Takes leases with a chosen term. */
+    interface WithTerm {
+        /** See {@link Leases#lead}. */
+        Cluster.Subscription lead(String name, Job job);
+
+        /** See {@link Leases#hold}. */
+        CompletableFuture<Lease> hold(String name);
+
+        /** See {@link Leases#tryHold(String)}. */
+        CompletableFuture<Optional<Lease>> tryHold(String name);
+
+        /** See {@link Leases#tryHold(String, Duration)}. */
+        CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout);
+    }
+
     // ---- leases
+
+    /**
+     * Chooses another term than {@link #TERM}. A lease with a longer term outlasts longer cuts and pauses, and takes that
+     * long to move when its holder dies. Contenders for one name may choose different terms.
+     *
+     * @throws IllegalArgumentException if it is below {@link #TERM}, or above the builder's {@code maxLeaseTerm}
+     */
+    default WithTerm withTerm(Duration term) {
+        throw new UnsupportedOperationException("these leases have a fixed term");
+    }
 
     /**
      * Runs the job whenever this member gets the lease, on a thread of the application's executor. That thread is
@@ -71,11 +98,24 @@ public interface Leases {
      * a second later.
      *
      * <p>Closing the subscription, or leaving the cluster, interrupts the job and releases the lease when it has returned.
-     * The default executor has 256 threads at most. In virtual time nothing may block: use {@link #hold} there.
+     * The node renews the lease meanwhile. {@link Cluster#leave} waits 30 s for that, and {@link Cluster#close} half of
+     * the builder's {@code leaveOnClose}. The default executor has 256 threads at most.
+     * In virtual time nothing may block: use {@link #hold} there.
      */
     Cluster.Subscription lead(String name, Job job);
 
-    /** Waits for the lease, for as long as it takes. The node renews it until it is closed. */
+    /**
+     * Closes all subscriptions of {@link #lead}. Completes when their jobs have returned, however long that takes. Call it
+     * before you close what the jobs use.
+     */
+    default CompletableFuture<Void> resign() {
+        throw new UnsupportedOperationException("these leases cannot resign");
+    }
+
+    /**
+     * Waits for the lease, for as long as it takes. The node renews it until it is closed. A {@code get} that times out or
+     * is interrupted leaves the request open: cancel the future, or use {@link #tryHold(String, Duration)}.
+     */
     CompletableFuture<Lease> hold(String name);
 
     /**
@@ -85,10 +125,37 @@ public interface Leases {
     CompletableFuture<Optional<Lease>> tryHold(String name);
 
     /**
+     * Waits for the lease. After the timeout it withdraws the request and completes empty, whether the lease has a holder
+     * or a majority is missing.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    default CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout) {
+        throw new UnsupportedOperationException("these leases cannot time out");
+    }
+
+    /**
      * Asks the voters who holds a lease. The answer may be out of date when it arrives. Fails with
      * {@link LeaseException} if no majority can tell.
      */
     CompletableFuture<Optional<Holder>> holder(String name);
+
+    /**
+     * Tells the listener who holds a lease, first as soon as that is known and then after each change, on the application's
+     * executor. The node asks the voters each second, so it can miss a brief holder. It says nothing while no majority
+     * can tell.
+     */
+    default Cluster.Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener) {
+        throw new UnsupportedOperationException("these leases cannot watch a holder");
+    }
+
+    /**
+     * Sends a {@linkplain Cluster#request request} to the {@link #holder} of a lease, once. Fails with {@link LeaseException}
+     * if there is none. The lease may move meanwhile, so the handler should check {@link Lease#isHeld}.
+     */
+    default <Q, R> CompletableFuture<R> requestHolder(String name, RequestType<Q, R> type, Q payload) {
+        throw new UnsupportedOperationException("these leases cannot send requests");
+    }
 
     /** Asks the voters for their state and all leases. Takes a second at most, and also works without voters. */
     CompletableFuture<LeaseStatus> status();
@@ -96,9 +163,14 @@ public interface Leases {
     /** Returns the names of the voters in order, or an empty list. Immutable. */
     List<String> voters();
 
+    /** Returns the name of this member's lease group in lower case; empty for the unnamed group. */
+    default String group() {
+        return "";
+    }
+
     /**
-     * Completes when this member can vote, {@link #TERM} after its start, or at once if it is no voter. A rolling restart
-     * that waits for this does not disturb the holders.
+     * Completes when this member can vote, the maximum term after its start, or at once if it is no voter. A rolling restart
+     * that waits for this does not disturb the holders. A voter that sees no majority also awaits a join that is under way.
      */
     CompletableFuture<Void> ready();
 
@@ -119,6 +191,20 @@ public interface Leases {
      * are not asked.
      */
     CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names);
+
+    /** Waits for one name; see {@link #tryClaim(Collection, Duration)}. */
+    default CompletableFuture<Optional<Claim>> tryClaim(String name, Duration timeout) {
+        return tryClaim(Collections.singletonList(name), timeout);
+    }
+
+    /**
+     * Waits until all of the names are free, and claims them. After the timeout it withdraws the request and completes empty.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    default CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names, Duration timeout) {
+        throw new UnsupportedOperationException("these leases cannot time out");
+    }
 
     /** Waits until all of the names are free, for as long as it takes, and claims them. */
     CompletableFuture<Claim> claim(Collection<String> names);

@@ -72,7 +72,12 @@ public final class NodeConditions implements Conditions, Feature {
         NodeSetup setup = context.setup();
         Map<String, String> settings = new TreeMap<>();
         settings.put("datacenter", setup.datacenter());
-        settings.put("voters", String.join(",", setup.voters().names()));
+        Voters voters = setup.voters();
+        if (!voters.names().isEmpty()) {
+            String group = voters.group().isEmpty() ? "" : " of " + voters.group();
+            settings.put("voters" + group, String.join(",", voters.names()));
+            settings.put("max_lease_term" + group, Durations.text(voters.maxTerm()));
+        }
         settings.put("profile", "a probe every " + time(setup.config().protocolPeriodNanos()));
         settings.put("reconnect_timeout", time(setup.config().reapFailedAfterNanos()));
         Keyring keys = context.loop().wire().keyring();
@@ -172,12 +177,12 @@ public final class NodeConditions implements Conditions, Feature {
     private void checkVoters(PublishedView view) {
         Voters own = context.setup().voters();
         for (Member member : view.members()) {
-            int other = member.claimed() == MemberState.LEFT ? 0 : Trailer.voters(member.meta());
+            int other = member.claimed() == MemberState.LEFT ? 0 : own.digestOf(member.meta());
             if (other != 0 && other != own.digest()) {
                 list.raise(
                         ConditionKind.VOTERS_DIFFER,
                         "member '" + member.name() + "' names other voters than " + own.names()
-                                + ", so no lease is granted or renewed",
+                                + " or another maximum term, and at most one of the lists grants leases",
                         "give it the same voters, or have it leave");
                 return;
             }

@@ -39,6 +39,9 @@ final class RetryJoin {
     /** How long a node is alone before it warns, once. A guess at how long other nodes take to start. */
     static final Duration QUIET = Duration.ofSeconds(30);
 
+    /** The pause while a majority of the voters is missing. A lease is promised 10 s after a fault. */
+    private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(3);
+
     private static final Logger log = LoggerFactory.getLogger(RetryJoin.class);
 
     private final NodeSetup setup;
@@ -111,11 +114,16 @@ final class RetryJoin {
         return firstRound;
     }
 
-    /** Shortens the pause if the node has just lost all other members. */
+    /** Shortens the pause if the node has just lost all other members, or a majority of the voters. */
     void onChange() {
         if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
             aloneSince = loop.nanoTime();
             pause(Seeds.WHILE_ALONE);
+        } else if (pause != null
+                && reached
+                && pauseEnds - loop.nanoTime() > 2 * WITHOUT_MAJORITY.toNanos()
+                && setup.voters().lackMajority(loop)) {
+            pause(WITHOUT_MAJORITY);
         }
     }
 
@@ -130,6 +138,20 @@ final class RetryJoin {
                 new JoinRun(loop, setup, parsed, seeds.replay(), result -> asked(result, before), FEW, this::isLive);
         round = next;
         next.start(resolver);
+        if (setup.voters().lackMajority(loop)) {
+            loop.schedule(() -> askBeside(next), 2 * WITHOUT_MAJORITY.toNanos());
+        }
+    }
+
+    /** A round that began during a split waits out its timeouts, while the missing voters may be back. */
+    private void askBeside(JoinRun slow) {
+        if (slow.equals(round)
+                && !loop.stopped()
+                && !gone()
+                && (reached || !alone())
+                && setup.voters().lackMajority(loop)) {
+            new JoinRun(loop, setup, parsed, seeds.replay(), result -> {}, FEW, this::isLive).start(resolver);
+        }
     }
 
     private void asked(JoinResult result, int before) {
@@ -141,7 +163,8 @@ final class RetryJoin {
         tell(result, before);
         firstRound = false;
         reached |= result.contacted() > 0 || !alone();
-        pause(!reached ? seeds.retry() : alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY);
+        Duration usual = alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
+        pause(!reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual);
         Consumer<? super JoinResult> listener = seeds.onAsked();
         executor.accept(() -> listener.accept(result));
     }

@@ -34,8 +34,6 @@ import java.util.stream.Collectors;
  * </pre>
  */
 final class Candidate {
-    static final long HOLD = Voter.TERM / 100 * 95;
-
     /** How often a holder renews, and how long an attempt waits for a majority. */
     private static final long ROUND = SECOND;
 
@@ -80,6 +78,7 @@ final class Candidate {
         final String name;
         final boolean waits;
         final long began;
+        final long term;
 
         /** The rounds that may still extend the lease, oldest first. */
         final Deque<Round> rounds = new ArrayDeque<>(4);
@@ -93,9 +92,10 @@ final class Candidate {
         boolean hurried;
         Time until;
 
-        Request(long id, String name, boolean waits, Time now) {
+        Request(long id, String name, long term, boolean waits, Time now) {
             this.id = id;
             this.name = name;
+            this.term = term;
             this.waits = waits;
             this.began = now.nanos();
             this.until = now;
@@ -108,13 +108,22 @@ final class Candidate {
         this.random = random;
     }
 
+    static long holdNanos(long term) {
+        return term / 100 * 95;
+    }
+
+    boolean holdsAny() {
+        return requests.values().stream()
+                .anyMatch(request -> request.phase == Phase.HOLDING || request.phase == Phase.LAPSING);
+    }
+
     /** Asks for a lease. A request that does not wait ends at the first holder that it meets. */
-    void request(long id, String name, boolean waits, Time now, LeaseOutbox out) {
+    void request(long id, String name, long term, boolean waits, Time now, LeaseOutbox out) {
         if (requests.size() >= Leases.MAX_LEASES) {
             out.failed(id, "this member holds or waits for " + Leases.MAX_LEASES + " leases, which is the limit");
             return;
         }
-        Request request = new Request(id, name, waits, now);
+        Request request = new Request(id, name, term, waits, now);
         requests.put(id, request);
         ask(request, now, out);
     }
@@ -147,7 +156,7 @@ final class Candidate {
 
     private void count(Request request, Round round, Time now, LeaseOutbox out) {
         long agreed = round.count(Verdict.AGREED);
-        if (agreed >= voters.majority() && now.until(round.sent.plus(HOLD)) > 0) {
+        if (agreed >= voters.majority() && now.until(round.sent.plus(holdNanos(request.term))) > 0) {
             hold(request, round, now, out);
         } else if (request.phase == Phase.HOLDING) {
             return;
@@ -167,7 +176,7 @@ final class Candidate {
 
     private void hold(Request request, Round round, Time now, LeaseOutbox out) {
         request.rounds.removeIf(other -> other.sent.nanos() - round.sent.nanos() <= 0);
-        request.until = round.sent.plus(HOLD);
+        request.until = round.sent.plus(holdNanos(request.term));
         out.leased(request.id, request.token, request.until);
         if (request.phase == Phase.ASKING) {
             request.phase = Phase.HOLDING;
@@ -199,7 +208,22 @@ final class Candidate {
         } else if (request.phase == Phase.LAPSING) {
             release(request.id, out);
         } else if (!lapses(request, now, out)) {
+            reconnectSilent(request, now, out);
             renew(request, now, out);
+        }
+    }
+
+    /**
+     * Gives up connections when renewals have had no majority for a fifth of the term. A voter that is known to be slow
+     * keeps its connection, because a new one would not be ready within a round.
+     */
+    private void reconnectSilent(Request request, Time now, LeaseOutbox out) {
+        if (request.rounds.size() * ROUND >= request.term / 5) {
+            heard.forEach((voter, last) -> {
+                if (now.nanos() - last.at > ROUND && last.roundTrip < ROUND / 4) {
+                    out.reconnect(voter);
+                }
+            });
         }
     }
 
@@ -243,7 +267,16 @@ final class Candidate {
     private void propose(Request request, Time now, LeaseOutbox out) {
         request.rounds.add(new Round(now, new LinkedHashMap<>()));
         boolean renews = request.phase == Phase.HOLDING;
-        toAll(new Propose(renews, voters.digest(), request.name, request.attempt, request.token, now.nanos()), out);
+        toAll(
+                new Propose(
+                        renews,
+                        voters.digest(),
+                        request.name,
+                        request.attempt,
+                        request.token,
+                        now.nanos(),
+                        request.term),
+                out);
     }
 
     /** Ends an attempt that has failed, and decides when the next one begins. */
@@ -264,7 +297,7 @@ final class Candidate {
             requests.remove(request.id);
             out.failed(
                     request.id,
-                    "no majority of the voters has agreed within 10 s (" + describe(round, request.token) + ")");
+                    "no majority of the voters has agreed within 10 s (" + describe(round, request.token, now) + ")");
         } else if (blocked) {
             // A voter that was silent may be back before the refusals end.
             long longest = votes.size() < voters.names().size() ? ROUND : Voter.TERM;
@@ -280,13 +313,16 @@ final class Candidate {
         }
     }
 
-    private String describe(Round round, long token) {
+    private String describe(Round round, long token, Time now) {
         return voters.names().stream()
                 .map(voter -> {
                     Vote vote = round.votes.get(voter);
+                    Heard last = heard.get(voter);
+                    // A round ends as soon as it is lost, which may be before a healthy voter has answered.
+                    boolean late = last != null && now.nanos() - last.at <= STALE;
                     return voter + ": "
                             + (vote == null
-                                    ? "no answer"
+                                    ? (late ? "reachable" : "no answer")
                                     : switch (vote.verdict()) {
                                         case DISAGREES -> "members name different voters";
                                         case BAD_TOKEN ->

@@ -58,6 +58,9 @@ final class Claimant {
 
     private static final long MAX_PAUSE = 16 * MIN_PAUSE;
 
+    /** How long an attempt keeps its votes while a member is silent. It doubles, so that a slow member is heard. */
+    private static final long PATIENCE = 2 * SECOND;
+
     /** How soon a broken link or a restart is followed up. */
     private static final long REPAIR_EVERY = 250 * MILLISECOND;
 
@@ -102,6 +105,10 @@ final class Claimant {
         long pause = MIN_PAUSE;
         long sleepsOn;
         boolean held;
+        long patience = PATIENCE;
+
+        /** The member that the last attempt has waited for in vain. It is asked first, which blocks nobody else. */
+        @Nullable String silent;
 
         Request(long id, List<String> names, boolean waits, long began) {
             this.id = id;
@@ -158,7 +165,20 @@ final class Claimant {
             fail(request, reason + " within 30 s", now, out);
         } else if (!attempts.containsKey(request.attempt)) {
             begin(request, now, out);
+        } else if (request.asked.size() > 1) {
+            String silent = request.unanswered.iterator().next();
+            endAttempt(request, now, out);
+            request.silent = silent;
+            request.patience = Math.min(TRY_FOR, 2 * request.patience);
+            begin(request, now, out);
+        } else {
+            awaitAnswers(request, now, out);
         }
+    }
+
+    private static void awaitAnswers(Request request, Time now, LeaseOutbox out) {
+        long left = request.waits ? Long.MAX_VALUE : request.began + TRY_FOR - now.nanos();
+        wake(request, now.nanos() + Math.min(request.patience, left), out);
     }
 
     private void begin(Request request, Time now, LeaseOutbox out) {
@@ -173,8 +193,8 @@ final class Claimant {
             request.token = now.wallMicros();
             attempts.put(request.attempt, request);
             advance(request, now, out);
-            if (!request.waits && !request.unanswered.isEmpty()) {
-                wake(request, request.began + TRY_FOR, out);
+            if (!request.unanswered.isEmpty()) {
+                awaitAnswers(request, now, out);
             }
         }
     }
@@ -183,6 +203,10 @@ final class Claimant {
     private void advance(Request request, Time now, LeaseOutbox out) {
         Entry rival = rival(self, request.attempt, request.names);
         String first = rival != null && rival.held() ? rival.member() : members.first();
+        if (request.silent != null && members.contains(request.silent)) {
+            first = request.silent;
+        }
+        request.silent = null;
         Collection<String> next = request.asked.contains(first) ? members : List.of(first);
         if (next.contains(self) && request.asked.add(self)) {
             request.unanswered.add(self);
@@ -229,6 +253,8 @@ final class Claimant {
             Entry rival = answer.verdict() == Verdict.HELD ? rival(self, request.attempt, request.names) : null;
             if (rival != null && rival.held()) {
                 request.sleepsOn = rival.claim().attempt();
+                // The timer of the ended attempt must not wake it.
+                request.due = request.began - 1;
                 request.pause = MIN_PAUSE;
                 sleepers.computeIfAbsent(request.sleepsOn, attempt -> new LinkedHashSet<>())
                         .add(request);

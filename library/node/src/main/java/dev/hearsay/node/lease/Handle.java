@@ -61,6 +61,7 @@ abstract class Handle implements Grant {
     static final class OfLease extends Handle implements Lease {
         private final NodeLoop loop;
         private final String name;
+        private final long grantedNanos;
         private Time until;
         private boolean expired;
 
@@ -69,6 +70,7 @@ abstract class Handle implements Grant {
             this.loop = context.loop();
             this.name = name;
             this.until = until;
+            this.grantedNanos = now(loop).until(until);
         }
 
         /** Moves the end. Returns false if the lease has expired, which the application may have seen. */
@@ -76,6 +78,11 @@ abstract class Handle implements Grant {
             boolean inTime = nanosLeft() > 0;
             until = later;
             return inTime;
+        }
+
+        /** Returns whether renewals have failed for so long that a careful holder, such as {@code hearsay lock}, gives up. */
+        boolean endangered() {
+            return nanosLeft() < grantedNanos * 2 / 5;
         }
 
         private synchronized long nanosLeft() {

@@ -43,8 +43,13 @@ final class LeaseCodec {
 
     private void write(LeaseMessage message) {
         if (message instanceof Propose m) {
-            octet(0).octet(m.renews() ? 1 : 0).integer(m.voters()).text(m.name());
+            boolean usual = m.term() == Voter.TERM;
+            // A type of its own, because release 0.3 would ignore a further field and vote for 5 s.
+            octet(usual ? 0 : 11).octet(m.renews() ? 1 : 0).integer(m.voters()).text(m.name());
             longs(m.attempt(), m.token(), m.sent());
+            if (!usual) {
+                longs(m.term());
+            }
         } else if (message instanceof Vote m) {
             octet(1).longs(m.attempt(), m.sent()).octet(m.verdict().ordinal());
             longs(m.waitNanos(), m.tokens().floor(), m.tokens().ceiling());
@@ -75,8 +80,17 @@ final class LeaseCodec {
     static @Nullable LeaseMessage decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
-            return switch (in.get()) {
-                case 0 -> new Propose(in.get() != 0, in.getInt(), text(in), in.getLong(), in.getLong(), in.getLong());
+            byte type = in.get();
+            return switch (type) {
+                case 0, 11 ->
+                    new Propose(
+                            in.get() != 0,
+                            in.getInt(),
+                            text(in),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            type == 0 ? Voter.TERM : in.getLong());
                 case 1 -> new Vote(in.getLong(), in.getLong(), verdict(in), in.getLong(), tokens(in));
                 case 2 -> new Release(text(in), in.getLong());
                 case 3 -> new Freed(text(in));

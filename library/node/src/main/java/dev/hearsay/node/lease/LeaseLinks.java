@@ -5,7 +5,9 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -24,7 +26,13 @@ final class LeaseLinks implements Links.Receiver {
     private final BiConsumer<String, LeaseMessage> onMessage;
     private final Consumer<String> onLoss;
     private final Set<String> resting = new HashSet<>();
+
+    /** The link of the last proposal to each voter, and when it first carried one. */
+    private final Map<String, Used> proposedOn = new HashMap<>();
+
     private @Nullable Link arrivedOn;
+
+    private record Used(Link link, long since) {}
 
     LeaseLinks(Links links, String self, BiConsumer<String, LeaseMessage> onMessage, Consumer<String> onLoss) {
         this.links = links;
@@ -43,6 +51,12 @@ final class LeaseLinks implements Links.Receiver {
         boolean sent;
         try {
             Link link = ordered ? links.to(member) : forVotes(member);
+            if (link != null && message instanceof LeaseMessage.Propose) {
+                proposedOn.merge(
+                        member,
+                        new Used(link, links.loop.nanoTime()),
+                        (last, next) -> last.link.equals(link) ? last : next);
+            }
             sent = link != null
                     && (ordered || link.queuedBytes(Frame.Kind.LEASE) < MAX_QUEUED_BYTES)
                     && link.send(new Frame(Frame.Kind.LEASE, Frame.EMPTY, LeaseCodec.encode(message)));
@@ -51,6 +65,15 @@ final class LeaseLinks implements Links.Receiver {
         }
         if (ordered && !sent) {
             links.loop.command(() -> onLoss.accept(member));
+        }
+    }
+
+    /** Aborts the link to a voter, unless it is new. The next message opens another. */
+    void reconnect(String voter) {
+        Used used = proposedOn.get(voter);
+        if (used != null && links.loop.nanoTime() - used.since > Time.SECOND / 2) {
+            used.link.fail("it has not answered the renewal of a lease");
+            resting.remove(voter);
         }
     }
 

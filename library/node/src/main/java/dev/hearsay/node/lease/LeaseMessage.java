@@ -16,7 +16,7 @@ sealed interface LeaseMessage {
         AGREED,
         /** Another member, or another request of the same one, holds the name. */
         HELD,
-        /** Another attempt has the vote, and may still fail. */
+        /** Another attempt has the vote, and may still fail. In a report: the voter waits for rival voters. */
         CONTENDED,
         /** The voter has no room for more names. */
         FULL,
@@ -24,7 +24,7 @@ sealed interface LeaseMessage {
         BAD_TOKEN,
         /** For leases: the voter has started less than a term ago. */
         STARTING,
-        /** For leases: the voter names other voters, or knows a member that does. */
+        /** For leases: the voter names other voters, or abstains because other members do. */
         DISAGREES,
         /** For claims: the voter has heard that a third member holds the name. */
         HELD_ELSEWHERE
@@ -36,8 +36,10 @@ sealed interface LeaseMessage {
      * @param renews whether the sender holds the lease, so that the token is not checked
      * @param voters the digest of the sender's voters
      * @param sent the sender's monotonic clock, which names the round
+     * @param term how many nanoseconds the vote must last
      */
-    record Propose(boolean renews, int voters, String name, long attempt, long token, long sent) implements OfLeases {}
+    record Propose(boolean renews, int voters, String name, long attempt, long token, long sent, long term)
+            implements OfLeases {}
 
     /**
      * Answers {@link Propose}.

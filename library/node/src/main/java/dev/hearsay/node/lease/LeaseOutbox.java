@@ -2,19 +2,23 @@ package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.LeaseStatus;
 
-/** Takes all output of the state machines. It never calls them back from inside a call. */
+/** Takes all output of the state machines. It never calls the caller back from inside a call. */
 interface LeaseOutbox {
     /** A timer. One whose time is no longer wanted is ignored. */
     record Timer(Kind kind, long request, long at) {
         enum Kind {
             LEASE,
             SURVEY,
+            LIST,
             CLAIM,
             CLAIM_REPAIR
         }
     }
 
     void send(String member, LeaseMessage message);
+
+    /** Replaces the connection to a member, which may be dead or deep in TCP's backoff. */
+    void reconnect(String member);
 
     void schedule(Timer timer);
 

@@ -10,6 +10,7 @@ import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.LeaseException;
 import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
@@ -18,11 +19,14 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Trailer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -46,6 +50,12 @@ import org.slf4j.LoggerFactory;
 @SuppressWarnings("FutureReturnValueIgnored") // The second future of a thenRun is of no use to anybody.
 public final class NodeLeases implements Leases, HandsOver {
     private static final Logger log = LoggerFactory.getLogger(NodeLeases.class);
+
+    /** The timeout of a request that has none. */
+    private static final long FOREVER = Long.MAX_VALUE;
+
+    /** How long a leave without a time limit waits for jobs. Kubernetes and Spring allow as much by default. */
+    private static final long LEAVE_WAIT = 30 * Time.SECOND;
 
     private enum Count {
         LEASES_HELD,
@@ -72,6 +82,8 @@ public final class NodeLeases implements Leases, HandsOver {
 
         @Nullable Handle handle;
 
+        long grantedAt;
+
         Request(List<String> names, Requester requester) {
             this.names = names;
             this.requester = requester;
@@ -85,6 +97,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
+    private volatile boolean awaitingJobs;
 
     // On the loop.
     private final Output out = new Output();
@@ -94,6 +107,8 @@ public final class NodeLeases implements Leases, HandsOver {
     private @Nullable LeaseProtocol protocol;
     private @Nullable LeaseLinks links;
     private boolean starting;
+    private @Nullable MajorityWatch majority;
+    private final Turns turns = new Turns();
 
     /** Starts nothing. Any thread. */
     public NodeLeases(FeatureContext context) {
@@ -106,11 +121,15 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public Subscription lead(String name, Job job) {
+        return lead(name, Voter.TERM, job);
+    }
+
+    private Subscription lead(String name, long term, Job job) {
         checkLease(name);
         Leader leader = new Leader(context, name, requireNonNull(job, "job is null"), requester -> {
             long id = lastId.incrementAndGet();
             requests.put(id, new Request(List.of(name), requester));
-            protocol().candidate.request(id, name, true, now(), out);
+            protocol().candidate.request(id, name, term, true, now(), out);
             return () -> release(id);
         });
         loop.command(() -> {
@@ -122,47 +141,105 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public CompletableFuture<Lease> hold(String name) {
-        return lease(name, true, handle -> (Lease) handle.orElseThrow());
+        return withTerm(TERM).hold(name);
     }
 
     @Override
     public CompletableFuture<Optional<Lease>> tryHold(String name) {
-        return lease(name, false, handle -> handle.map(Lease.class::cast));
+        return withTerm(TERM).tryHold(name);
     }
 
-    private <T> CompletableFuture<T> lease(String name, boolean waits, Function<Optional<Handle>, T> outcome) {
+    @Override
+    public CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout) {
+        return withTerm(TERM).tryHold(name, timeout);
+    }
+
+    @Override
+    public WithTerm withTerm(Duration term) {
+        if (requireNonNull(term, "term is null").compareTo(TERM) < 0 || term.compareTo(voters.maxTerm()) > 0) {
+            throw new IllegalArgumentException(
+                    "term is " + Durations.text(term) + ": must be at least 5s, and at most the "
+                            + Durations.text(voters.maxTerm()) + " of maxLeaseTerm or -max-lease-term");
+        }
+        long nanos = term.toNanos();
+        return new WithTerm() {
+            @Override
+            public Subscription lead(String name, Job job) {
+                return NodeLeases.this.lead(name, nanos, job);
+            }
+
+            @Override
+            public CompletableFuture<Lease> hold(String name) {
+                return lease(name, nanos, true, FOREVER, handle -> (Lease) handle.orElseThrow());
+            }
+
+            @Override
+            public CompletableFuture<Optional<Lease>> tryHold(String name) {
+                return lease(name, nanos, false, FOREVER, handle -> handle.map(Lease.class::cast));
+            }
+
+            @Override
+            public CompletableFuture<Optional<Lease>> tryHold(String name, Duration timeout) {
+                return lease(name, nanos, true, checkTimeout(timeout), handle -> handle.map(Lease.class::cast));
+            }
+        };
+    }
+
+    private <T> CompletableFuture<T> lease(
+            String name, long term, boolean waits, long timeout, Function<Optional<Handle>, T> outcome) {
         checkLease(name);
-        return request(List.of(name), outcome, id -> protocol().candidate.request(id, name, waits, now(), out));
+        return request(
+                List.of(name),
+                waits,
+                timeout,
+                outcome,
+                id -> protocol().candidate.request(id, name, term, waits, now(), out));
     }
 
     @Override
     public CompletableFuture<Claim> claim(Collection<String> names) {
-        return claim(names, true, handle -> (Claim) handle.orElseThrow());
+        return claim(names, true, FOREVER, handle -> (Claim) handle.orElseThrow());
     }
 
     @Override
     public CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names) {
-        return claim(names, false, handle -> handle.map(Claim.class::cast));
+        return claim(names, false, FOREVER, handle -> handle.map(Claim.class::cast));
+    }
+
+    @Override
+    public CompletableFuture<Optional<Claim>> tryClaim(Collection<String> names, Duration timeout) {
+        return claim(names, true, checkTimeout(timeout), handle -> handle.map(Claim.class::cast));
     }
 
     private <T> CompletableFuture<T> claim(
-            Collection<String> given, boolean waits, Function<Optional<Handle>, T> outcome) {
+            Collection<String> given, boolean waits, long timeout, Function<Optional<Handle>, T> outcome) {
         requireNonNull(given, "names is null").forEach(NodeLeases::checkName);
         if (given.isEmpty()) {
             throw new IllegalArgumentException("names is empty: must have at least one");
         }
         List<String> names = given.stream().distinct().sorted().toList();
-        return request(names, outcome, id -> protocol().claimant.request(id, names, waits, now(), out));
+        return request(names, waits, timeout, outcome, id -> protocol().claimant.request(id, names, waits, now(), out));
     }
 
     private <T> CompletableFuture<T> request(
-            List<String> names, Function<Optional<Handle>, T> outcome, LongConsumer begin) {
+            List<String> names,
+            boolean waits,
+            long timeout,
+            Function<Optional<Handle>, T> outcome,
+            LongConsumer begin) {
         long id = lastId.incrementAndGet();
         CompletableFuture<T> result = context.promises().make(() -> loop.command(() -> release(id)));
         Requester requester = new Requester() {
             @Override
             public void onGranted(Handle handle) {
-                context.promises().complete(result, outcome.apply(Optional.of(handle)));
+                T granted = outcome.apply(Optional.of(handle));
+                context.promises().complete(result, granted);
+                // The application may have completed the future itself, as completeOnTimeout does.
+                result.thenAccept(delivered -> {
+                    if (!granted.equals(delivered)) {
+                        handle.close();
+                    }
+                });
             }
 
             @Override
@@ -178,10 +255,64 @@ public final class NodeLeases implements Leases, HandsOver {
         loop.command(() -> {
             if (!result.isDone()) {
                 requests.put(id, new Request(names, requester));
-                begin.accept(id);
+                beginAfter(waits ? turns.delay(names, loop.nanoTime()) : 0, id, () -> {
+                    begin.accept(id);
+                    if (timeout != FOREVER) {
+                        Runnable cancel = loop.schedule(() -> giveUp(id), timeout);
+                        result.whenComplete((value, failure) -> loop.command(cancel));
+                    }
+                });
             }
         });
         return result;
+    }
+
+    private void beginAfter(long delay, long id, Runnable begin) {
+        if (delay > 0) {
+            loop.schedule(() -> beginAfter(0, id, begin), delay);
+        } else if (requests.containsKey(id) && !loop.stopped()) {
+            begin.run();
+        }
+    }
+
+    private void giveUp(long id) {
+        Request request = requests.get(id);
+        if (request != null && request.handle == null && !loop.stopped()) {
+            release(id);
+            request.requester.onTaken();
+        }
+    }
+
+    @Override
+    public CompletableFuture<Void> resign() {
+        CompletableFuture<Void> result = context.promises().make();
+        loop.command(() -> resignAll().thenRun(() -> context.promises().complete(result, null)));
+        return result;
+    }
+
+    private CompletableFuture<Void> resignAll() {
+        return CompletableFuture.allOf(List.copyOf(leaders).stream()
+                .map(leader -> leader.resign().thenRun(() -> leaders.remove(leader)))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    @Override
+    public Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener) {
+        checkLease(name);
+        HolderWatch watch =
+                new HolderWatch(context, then -> beginSurvey(name, then), requireNonNull(listener, "listener is null"));
+        loop.command(watch::ask);
+        return watch;
+    }
+
+    @Override
+    public <Q, R> CompletableFuture<R> requestHolder(String name, RequestType<Q, R> type, Q payload) {
+        requireNonNull(type, "type is null");
+        requireNonNull(payload, "payload is null");
+        return holder(name)
+                .thenApply(holder ->
+                        holder.orElseThrow(() -> new LeaseException("the lease '" + name + "' has no holder")))
+                .thenCompose(holder -> context.request(holder.member(), type, payload));
     }
 
     @Override
@@ -204,12 +335,19 @@ public final class NodeLeases implements Leases, HandsOver {
 
     private <T> CompletableFuture<T> survey(String name, BiConsumer<LeaseStatus, CompletableFuture<T>> then) {
         CompletableFuture<T> result = context.promises().make();
-        loop.command(() -> {
-            long id = lastId.incrementAndGet();
-            surveys.put(id, status -> then.accept(status, result));
-            protocol().surveys.begin(id, name, now(), out);
-        });
+        loop.command(() -> beginSurvey(name, status -> then.accept(status, result)));
         return result;
+    }
+
+    private void beginSurvey(String name, Consumer<LeaseStatus> then) {
+        long id = lastId.incrementAndGet();
+        surveys.put(id, then);
+        protocol().surveys.begin(id, name, now(), out);
+    }
+
+    @Override
+    public String group() {
+        return voters.group();
     }
 
     @Override
@@ -220,10 +358,21 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public CompletableFuture<Void> ready() {
         CompletableFuture<Void> result = context.promises().make();
-        loop.command(() -> loop.schedule(
-                () -> context.promises().complete(result, null),
-                protocol().voter.startingNanos(now())));
+        loop.command(() ->
+                loop.schedule(() -> completeWhenJoined(result), protocol().voter.startingNanos(now())));
         return result;
+    }
+
+    /** A voter that returns at a new address is of no use until the others have let it in. */
+    private void completeWhenJoined(CompletableFuture<Void> ready) {
+        if (!loop.stopped()
+                && voters.names().contains(context.name())
+                && context.joining()
+                && voters.lackMajority(loop)) {
+            loop.schedule(() -> completeWhenJoined(ready), 100 * Time.MILLISECOND);
+        } else {
+            context.promises().complete(ready, null);
+        }
     }
 
     @Override
@@ -253,6 +402,14 @@ public final class NodeLeases implements Leases, HandsOver {
         if (voters.names().isEmpty()) {
             throw new IllegalStateException("no lease '" + name + "': " + Surveys.NO_VOTERS);
         }
+    }
+
+    private static long checkTimeout(Duration timeout) {
+        if (requireNonNull(timeout, "timeout is null").isNegative() || timeout.isZero()) {
+            throw new IllegalArgumentException("timeout is " + timeout + ": must be more than zero");
+        }
+        // Centuries would overflow the clock.
+        return timeout.toDays() > 36_500 ? FOREVER : timeout.toNanos();
     }
 
     private static String checkName(String name) {
@@ -288,6 +445,7 @@ public final class NodeLeases implements Leases, HandsOver {
         for (Event event : events) {
             if (protocol != null && event instanceof Event.MemberEvent about) {
                 follow(protocol, about.member().name());
+                requireNonNull(majority).check();
             }
         }
     }
@@ -297,24 +455,38 @@ public final class NodeLeases implements Leases, HandsOver {
         if (member == null) {
             machines.claimant.onMember(name, false, now(), out);
             machines.claimant.onReaped(name);
-            machines.onVoters(name, 0);
+            machines.guard.onVoters(name, 0, now(), out);
             return;
         }
         Trailer trailer = Trailer.decode(member.meta());
         boolean runs = member.claimed().live() && trailer.restartSeconds() == 0;
         machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
         // A member that has failed may run on beyond a split.
-        machines.onVoters(name, member.claimed() == MemberState.LEFT ? 0 : Trailer.voters(member.meta()));
+        machines.guard.onVoters(
+                name, member.claimed() == MemberState.LEFT ? 0 : voters.digestOf(member.meta()), now(), out);
     }
 
     @Override
     public void leave(long atMostNanos, Runnable then) {
-        CompletableFuture<Void> returned = CompletableFuture.allOf(
-                List.copyOf(leaders).stream().map(Leader::resign).toArray(CompletableFuture<?>[]::new));
+        CompletableFuture<Void> returned = resignAll();
         if (!returned.isDone()) {
-            loop.schedule(() -> returned.complete(null), Math.min(atMostNanos, Voter.TERM));
+            awaitingJobs = true;
+            long wait = atMostNanos == Long.MAX_VALUE ? LEAVE_WAIT : atMostNanos;
+            loop.schedule(
+                    () -> {
+                        if (returned.complete(null)) {
+                            log.warn(
+                                    "node '{}' leaves although a job has not returned within {} ms. Another member may start it",
+                                    context.name(),
+                                    wait / Time.MILLISECOND);
+                        }
+                    },
+                    wait);
         }
-        returned.thenRun(then);
+        returned.thenRun(() -> {
+            awaitingJobs = false;
+            then.run();
+        });
     }
 
     @Override
@@ -329,7 +501,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public boolean handingOver() {
-        return false;
+        return awaitingJobs;
     }
 
     @Override
@@ -362,6 +534,11 @@ public final class NodeLeases implements Leases, HandsOver {
             LeaseProtocol made = new LeaseProtocol(context.name(), voters, table, out, seed, now);
             protocol = made;
             loop.snapshot().members().forEach(member -> follow(made, member.name()));
+            majority = new MajorityWatch(
+                    loop,
+                    () -> voters.lackMajority(loop) || !made.guard.dissenters().isEmpty(),
+                    then -> beginSurvey(Surveys.ANY_NAME, then));
+            majority.check();
         }
         return protocol;
     }
@@ -383,9 +560,21 @@ public final class NodeLeases implements Leases, HandsOver {
         if (request != null && request.handle != null) {
             request.handle.end();
             counters.add(request.handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
+            turns.onReleased(request.names, request.grantedAt, loop.nanoTime());
+            if (request.handle instanceof Handle.OfLease lease && lease.endangered()) {
+                reportLoss(lease);
+            }
         }
         protocol().candidate.release(id, out);
         protocol().claimant.release(id, now(), out);
+    }
+
+    private void reportLoss(Handle lease) {
+        loop.conditions()
+                .observe(
+                        ConditionKind.LEASE_LOST,
+                        "the " + lease + " was not renewed in time",
+                        "check the voters, the network and this process's pauses, and whether the job has finished");
     }
 
     /** The protocol's view of the node. */
@@ -404,6 +593,11 @@ public final class NodeLeases implements Leases, HandsOver {
         @Override
         public void send(String member, LeaseMessage message) {
             links().send(member, message);
+        }
+
+        @Override
+        public void reconnect(String member) {
+            links().reconnect(member);
         }
 
         @Override
@@ -437,6 +631,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
         private void grant(Request request, Handle handle) {
             request.handle = handle;
+            request.grantedAt = loop.nanoTime();
             request.requester.onGranted(handle);
         }
 
@@ -460,7 +655,11 @@ public final class NodeLeases implements Leases, HandsOver {
                 boolean lease = request.handle instanceof Lease;
                 counters.add(lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
                 counters.add(lease ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);
-                log.debug("{}: has lost the {}", context.name(), request.handle);
+                if (lease) {
+                    reportLoss(request.handle);
+                } else {
+                    log.debug("{}: has lost the {}", context.name(), request.handle);
+                }
                 request.handle.end();
                 request.requester.onLost();
             }

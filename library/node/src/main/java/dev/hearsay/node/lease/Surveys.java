@@ -23,6 +23,9 @@ final class Surveys {
     static final String NO_VOTERS = "this member names no voters: give every member the same three, with voters(...)"
             + " on the builder or -voters=a,b,c on the agent. Claims need none";
 
+    /** For a survey that needs only the voters' states. The empty name would fetch all leases. */
+    static final String ANY_NAME = "?";
+
     /** The most dissenters that a message names. */
     private static final int MAX_NAMED = 3;
 

@@ -9,6 +9,7 @@ import dev.hearsay.node.lease.LeaseMessage.Report;
 import dev.hearsay.node.lease.LeaseMessage.Survey;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
+import dev.hearsay.node.lease.ListGuard.Standing;
 import dev.hearsay.node.runtime.Voters;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,8 +24,8 @@ import java.util.Set;
  * Votes for one attempt at each lease, for one term at a time: the acceptor of PaxosLease (Trencséni, Gazsó and
  * Reinhardt, 2012), without its prepare phase. Only time and the candidate's release end a vote. Gossip never does.
  *
- * <p>A voter has no disk, so two rules make up for what a restart forgets. It abstains for one term, which outlasts
- * every earlier vote. And it never accepts a token above its wall clock plus one term, in microseconds, so that this
+ * <p>A voter has no disk, so two rules make up for what a restart forgets. It abstains for the maximum term, which outlasts
+ * every earlier vote. And it never accepts a token above its wall clock plus 5 s, in microseconds, so that this
  * sum, read at its start, is a floor above every earlier token.
  */
 final class Voter {
@@ -44,9 +45,9 @@ final class Voter {
     private final long readyAt;
     private final long[] floors = new long[FLOORS];
     private long highestFloor;
-    private boolean disputed;
+    private Standing standing = Standing.ADMITTED;
 
-    /** In the order of expiry. */
+    /** In the order of their last renewal. An expired vote may stand behind one with a longer term. */
     private final Map<String, Running> votes = new LinkedHashMap<>();
 
     private record Running(String member, long attempt, long token, boolean held, long until, Set<String> waiters) {
@@ -58,7 +59,7 @@ final class Voter {
     Voter(String self, Voters voters, Time start) {
         this.voters = voters;
         this.named = voters.names().contains(self);
-        this.readyAt = start.nanos() + TERM;
+        this.readyAt = start.nanos() + voters.maxTerm().toNanos();
         this.highestFloor = ceiling(start);
         Arrays.fill(floors, highestFloor);
     }
@@ -68,13 +69,17 @@ final class Voter {
         return named ? Math.max(0, readyAt - now.nanos()) : 0;
     }
 
-    /** Sets whether some member names other voters. It may have a majority of its own, so this voter abstains. */
-    void disputed(boolean value) {
-        disputed = value;
+    Standing standing() {
+        return standing;
+    }
+
+    /** Takes the decision of the {@link ListGuard}. Only an admitted voter votes. */
+    void standing(Standing value) {
+        standing = value;
     }
 
     void onPropose(String from, Propose proposal, Time now, LeaseOutbox out) {
-        expire(now);
+        expire(proposal.name(), now);
         Running running = votes.get(proposal.name());
         Verdict verdict = decide(from, proposal, now);
         long wait = 0;
@@ -98,6 +103,8 @@ final class Voter {
         Running running = votes.get(proposal.name());
         if (state != Verdict.AGREED) {
             return state;
+        } else if (proposal.term() < TERM || proposal.term() > voters.maxTerm().toNanos()) {
+            return Verdict.DISAGREES;
         } else if (running != null && !running.isFor(from, proposal.attempt())) {
             return running.held ? Verdict.HELD : Verdict.CONTENDED;
         } else if (running == null && votes.size() >= MAX_VOTES) {
@@ -113,7 +120,12 @@ final class Voter {
         votes.put(
                 proposal.name(),
                 new Running(
-                        from, proposal.attempt(), proposal.token(), proposal.renews(), now.nanos() + TERM, waiters));
+                        from,
+                        proposal.attempt(),
+                        proposal.token(),
+                        proposal.renews(),
+                        now.nanos() + proposal.term(),
+                        waiters));
         if (!proposal.renews()) {
             floors[slot(proposal.name())] = proposal.token();
             highestFloor = Math.max(highestFloor, proposal.token());
@@ -128,26 +140,32 @@ final class Voter {
         }
     }
 
-    void onSurvey(String from, Survey survey, Time now, LeaseOutbox out) {
-        expire(now);
+    /** A member that holds a lease does not stand aside for rival voters, who may wait out a shorter term than its own. */
+    void onSurvey(String from, Survey survey, boolean holds, Time now, LeaseOutbox out) {
+        expire(survey.name(), now);
         List<Holder> leases = new ArrayList<>();
         for (String name : survey.name().isEmpty() ? votes.keySet() : List.of(survey.name())) {
             Running vote = votes.get(name);
-            if (vote != null && vote.held) {
+            if (vote != null && vote.held && vote.until - now.nanos() > 0) {
                 leases.add(new Holder(name, vote.member, vote.token, 1));
             }
         }
-        out.send(from, new Report(survey.id(), state(survey.voters(), now), tokens(now), leases));
+        Verdict state = state(survey.voters(), now);
+        if (state == Verdict.DISAGREES && (holds || standing == Standing.CONTENDING)) {
+            state = Verdict.CONTENDED;
+        }
+        out.send(from, new Report(survey.id(), state, tokens(now), leases));
     }
 
     private Verdict state(int digest, Time now) {
-        if (!named || disputed || digest != voters.digest()) {
+        if (!named || standing != Standing.ADMITTED || digest != voters.digest()) {
             return Verdict.DISAGREES;
         }
         return startingNanos(now) > 0 ? Verdict.STARTING : Verdict.AGREED;
     }
 
-    private void expire(Time now) {
+    private void expire(String name, Time now) {
+        votes.computeIfPresent(name, (same, vote) -> vote.until - now.nanos() > 0 ? vote : null);
         Iterator<Running> oldest = votes.values().iterator();
         while (oldest.hasNext() && oldest.next().until - now.nanos() <= 0) {
             oldest.remove();

@@ -18,6 +18,8 @@ public enum ConditionKind {
     STATE_NEARLY_FULL,
     FETCH_FAILING,
     CLOCK_OFF,
+    NO_MAJORITY,
+    LEASE_LOST,
     VOTERS_DIFFER,
     NAME_CONFLICT,
     KEY_MISMATCH,

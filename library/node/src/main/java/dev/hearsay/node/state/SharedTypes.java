@@ -2,11 +2,13 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.State.SharedCounter;
 import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
@@ -15,9 +17,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The typed views of shared state. They read what the node has published, and post writes to its loop. */
@@ -42,6 +46,16 @@ final class SharedTypes {
                     .mapValue(name, requireNonNull(key, "key is null"))
                     .map(codec::decode)
                     .orElse(null);
+        }
+
+        @Override
+        public Subscription watch(BiConsumer<String, Optional<V>> listener) {
+            requireNonNull(listener, "listener is null");
+            return state.watch(change -> {
+                if (change.type() == StateType.MAP && change.collection().equals(name)) {
+                    listener.accept(change.key().text(), Optional.ofNullable(change.after(codec)));
+                }
+            });
         }
 
         @Override

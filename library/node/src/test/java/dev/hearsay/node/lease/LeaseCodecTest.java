@@ -23,7 +23,11 @@ class LeaseCodecTest {
     static Stream<Arguments> messages() {
         Tokens tokens = new Tokens(4, 5);
         return Stream.of(
-                Arguments.of(new LeaseMessage.Propose(true, 7, "é", 1, 2, 3), "00 01 00000007 0002c3a9 .01 .02 .03"),
+                Arguments.of(
+                        new LeaseMessage.Propose(true, 7, "é", 1, 2, 3, Voter.TERM),
+                        "00 01 00000007 0002c3a9 .01 .02 .03"),
+                Arguments.of(
+                        new LeaseMessage.Propose(true, 7, "a", 1, 2, 3, 4), "0b 01 00000007 000161 .01 .02 .03 .04"),
                 Arguments.of(new LeaseMessage.Vote(1, 2, Verdict.STARTING, 3, tokens), "01 .01 .02 05 .03 .04 .05"),
                 Arguments.of(new LeaseMessage.Release("a", 1), "02 000161 .01"),
                 Arguments.of(new LeaseMessage.Freed("a"), "03 000161"),
@@ -53,6 +57,6 @@ class LeaseCodecTest {
 
     @Test
     void anUnknownTypeIsDropped() {
-        assertNull(LeaseCodec.decode(new byte[] {11, 0, 0}));
+        assertNull(LeaseCodec.decode(new byte[] {12, 0, 0}));
     }
 }

@@ -16,16 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Has the model checker Spin search all states of {@code src/test/spin/leases.pml}. */
+/** Has the model checker Spin search all states of the models in {@code src/test/spin}. */
 @Tag("slow")
 class LeaseModelTest {
     @TempDir
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"-DEXCLUSION", "-DTOKENS"})
-    void noStateBreaksAPromise(String check) throws Exception {
-        String report = search("-O1", check);
+    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION"})
+    void noStateBreaksAPromise(String model, String check) throws Exception {
+        String report = search(model, "-O1", check);
         assertTrue(report.contains("errors: 0"), report);
         assertFalse(report.contains("Search not completed") || report.contains("too small"), report);
         report.lines().filter(line -> line.contains("states, stored")).forEach(System.out::println);
@@ -41,14 +41,21 @@ class LeaseModelTest {
         "-DDRIFT=2, phase"
     })
     void aPlantedFaultBreaksOne(String fault, String assertion) throws Exception {
-        String report = search("-O0", fault);
+        String report = search("leases.pml", "-O0", fault);
         assertTrue(report.lines().anyMatch(line -> line.matches(".*assertion violated.*" + assertion + ".*")), report);
     }
 
-    private String search(String optimization, String defines) throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"FOLLOWS_AT_ONCE", "SILENCE_IS_CONSENT", "IGNORES_CONTENDERS", "NO_WAIT_FOR_OLD_VOTES"})
+    void aPlantedFaultLetsTwoListsVote(String fault) throws Exception {
+        String report = search("lists.pml", "-O0", "-D" + fault);
+        assertTrue(report.contains("assertion violated"), report);
+    }
+
+    private String search(String model, String optimization, String defines) throws Exception {
         assumeTrue(installed("spin") && installed("gcc"), "spin or gcc is not on the PATH: the model is not checked");
-        Files.copy(Path.of("src/test/spin/leases.pml"), folder.resolve("leases.pml"));
-        run(("spin " + defines + " -a leases.pml").split(" "));
+        Files.copy(Path.of("src/test/spin", model), folder.resolve(model));
+        run(("spin " + defines + " -a " + model).split(" "));
         run("gcc", optimization, "-w", "-DSAFETY", "-DNOREDUCE", "-DNOFAIR", "-o", "pan", "pan.c");
         return run(folder.resolve("pan").toString(), "-m2000000", "-w22", "-n");
     }

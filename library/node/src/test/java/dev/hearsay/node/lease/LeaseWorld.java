@@ -10,6 +10,7 @@ import dev.hearsay.node.lease.LeaseMessage.Release;
 import dev.hearsay.node.lease.LeaseMessage.Verdict;
 import dev.hearsay.node.lease.LeaseMessage.Vote;
 import dev.hearsay.node.runtime.Voters;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -69,8 +70,9 @@ final class LeaseWorld {
         this.random = new Prng(seed);
         this.planted = planted;
         int count = random.below(4) == 0 ? 5 : 3;
-        this.voters =
-                Voters.parse(IntStream.range(0, count).mapToObj(i -> "" + i).toList());
+        this.voters = Voters.parse(
+                        IntStream.range(0, count).mapToObj(i -> "" + i).toList())
+                .withMaxTerm(Duration.ofSeconds(seed % 4 == 0 ? 9 : 5));
         this.latency = random.below(4) == 0 ? 40 * MILLISECOND : MILLISECOND;
         this.suspends = random.below(3) == 0;
         for (int i = count + random.below(3); i > 0; i--) {
@@ -88,7 +90,9 @@ final class LeaseWorld {
         while (heldAgainAt < 0) {
             Step step = steps.remove();
             now = step.at;
-            check(now <= calmAt + 10 * SECOND, "nobody holds the lease 10 s after the faults");
+            check(
+                    now <= calmAt + voters.maxTerm().toNanos() + 5 * SECOND,
+                    "nobody holds the lease a term and 5 s after the faults");
             step.action.run();
         }
         return heldAgainAt - calmAt;
@@ -271,7 +275,15 @@ final class LeaseWorld {
         void compete() {
             until = null;
             candidate.release(request, this);
-            candidate.request(++request, NAME, true, machine.time(), this);
+            candidate.request(
+                    ++request,
+                    NAME,
+                    (request + machine.index) % 2 == 0
+                            ? Voter.TERM
+                            : voters.maxTerm().toNanos(),
+                    true,
+                    machine.time(),
+                    this);
         }
 
         @Override
@@ -291,7 +303,9 @@ final class LeaseWorld {
                 check(token == lastToken, "a lease is renewed after another was granted");
             }
             lastToken = token;
-            until = planted == Planted.TIMER_STARTS_AT_REPLY ? machine.time().plus(Candidate.HOLD) : end;
+            until = planted == Planted.TIMER_STARTS_AT_REPLY
+                    ? machine.time().plus(Candidate.holdNanos(Voter.TERM))
+                    : end;
             heldAgainAt = now >= calmAt ? now : heldAgainAt;
         }
 
@@ -369,6 +383,9 @@ final class LeaseWorld {
 
         @Override
         public void surveyed(long id, LeaseStatus status) {}
+
+        @Override
+        public void reconnect(String member) {}
 
         @Override
         public void claimsChanged() {}

@@ -64,7 +64,14 @@ final class LibraryProcesses implements Processes {
                 .mapToInt(plan -> plan.voters(members.count()))
                 .max()
                 .orElse(0);
-        builder.voters(IntStream.range(0, voters).toArray());
+        var plans = deployment.workloads().values();
+        builder.voters(machine -> {
+            boolean stray = plans.stream().anyMatch(plan -> plan.isStray(machine, members.count()));
+            return IntStream.range(0, voters)
+                    .mapToObj(voter -> stray && voter == 0 ? "typo" : "n" + voter)
+                    .toList();
+        });
+        plans.stream().map(plan -> plan.maxLeaseTerm()).max(Duration::compareTo).ifPresent(builder::maxLeaseTerm);
         scenario.network().zones(members).ifPresent(builder::zones);
         this.fixture = (members.start() == Members.Start.TOGETHER ? builder.together() : builder).start();
     }

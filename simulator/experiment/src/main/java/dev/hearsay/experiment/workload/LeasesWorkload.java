@@ -21,7 +21,9 @@ import java.util.stream.IntStream;
  *
  * <ul>
  *   <li>the lease never has two holders, and each has a higher token than the last, unless a wall clock was set;
- *   <li>it has a holder within 10 s whenever a majority of the voters runs and no fault is active;
+ *   <li>it has a holder within 10 s whenever a majority of the voters runs and no fault is active. Longer terms and
+ *       strays add their waits, and a stray that is down excuses the voters;
+ *   <li>a stray never gets the lease;
  *   <li>the claim has one holder and rising tokens while no member is cut off or stalled;
  *   <li>in the end, members that know each other list the claim's one holder.
  * </ul>
@@ -38,8 +40,25 @@ public final class LeasesWorkload implements WorkloadType {
      *
      * @param voters how many of the first machines vote
      * @param hold the longest that a holder keeps its name
+     * @param maxTermSeconds the longest term that a process chooses
+     * @param strays how many of the last machines that do not vote have a typo in their voters
      */
-    record Settings(int voters, Duration hold) implements Plan {
+    record Settings(int voters, Duration hold, int maxTermSeconds, int strays) implements Plan {
+        @Override
+        public boolean isStray(int machine, int machines) {
+            return machine >= Math.max(voters, machines - strays);
+        }
+
+        @Override
+        public Duration maxLeaseTerm() {
+            return Duration.ofSeconds(maxTermSeconds);
+        }
+
+        /** Voters that start beside a stray need two rounds, and then wait out a term. */
+        Duration recovery() {
+            return RECOVERY.plus(maxLeaseTerm()).minus(Leases.TERM).plusSeconds(strays > 0 ? 2 : 0);
+        }
+
         @Override
         public WorkloadRun begin(Stage stage) {
             return new Run(stage, this);
@@ -58,7 +77,11 @@ public final class LeasesWorkload implements WorkloadType {
 
     @Override
     public Plan read(Keys keys) {
-        return new Settings(keys.count("voters", 3, 1, 9), keys.duration("hold", Duration.ofSeconds(10)));
+        return new Settings(
+                keys.count("voters", 3, 1, 9),
+                keys.duration("hold", Duration.ofSeconds(10)),
+                keys.count("max_term_seconds", 5, 5, 300),
+                keys.count("strays", 0, 0, 9));
     }
 
     @Override
@@ -68,7 +91,15 @@ public final class LeasesWorkload implements WorkloadType {
 
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
-        return Map.of("voters", dice.pick("3", "3", "3", "5"), "hold", dice.millis(1000, 60_000));
+        return Map.of(
+                "voters",
+                dice.pick("3", "3", "3", "5"),
+                "hold",
+                dice.millis(1000, 60_000),
+                "max_term_seconds",
+                dice.pick("5", "5", "12", "30"),
+                "strays",
+                dice.pick("0", "0", "1"));
     }
 
     private record Holding<G extends Grant>(Instance instance, G grant) {
@@ -103,7 +134,9 @@ public final class LeasesWorkload implements WorkloadType {
         }
 
         private void competeForLease(Instance instance) {
+            Duration term = instance.machine() % 2 == 0 ? settings.maxLeaseTerm() : Leases.TERM;
             var unused = Leases.of(instance.cluster())
+                    .withTerm(term)
                     .hold(NAME)
                     .thenAccept(lease -> instance.scheduler().execute(() -> {
                         onLease(instance, lease);
@@ -138,6 +171,9 @@ public final class LeasesWorkload implements WorkloadType {
         }
 
         private void onLease(Instance instance, Lease lease) {
+            if (settings.isStray(instance.machine(), stage.machines())) {
+                throw stage.violation(instance, "it has got the lease with a wrong list of voters");
+            }
             // A slow executor may deliver a lease that has already ended.
             if (!lease.isHeld()) {
                 return;
@@ -175,13 +211,21 @@ public final class LeasesWorkload implements WorkloadType {
             boolean majority = voting.stream()
                     .anyMatch(one ->
                             voting.stream().filter(other -> reaches(one, other)).count() > voters / 2);
+            boolean straysAnswer = IntStream.range(0, stage.machines())
+                    .filter(machine -> settings.isStray(machine, stage.machines()))
+                    .allMatch(machine -> stage.active().stream()
+                            .anyMatch(stray -> stray.machine() == machine
+                                    && voting.stream().allMatch(voter -> reaches(voter, stray))));
             if (!majority
+                    || !straysAnswer
                     || leases.stream().anyMatch(Holding::lasts)
                     || stage.disturbedSince(stage.now().minusMillis(250), any -> true)
                     || votersClockWasSet()) {
                 excused = stage.now();
-            } else if (stage.now().minus(excused).compareTo(RECOVERY) > 0 && stage.alone()) {
-                throw stage.violation(null, "the lease has had no holder for 10 s without a fault");
+            } else if (stage.now().minus(excused).compareTo(settings.recovery()) > 0 && stage.alone()) {
+                throw stage.violation(
+                        null,
+                        "the lease has had no holder for " + settings.recovery().toSeconds() + " s without a fault");
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.experiment.Dice;
 import java.time.Duration;
 import java.util.Map;
@@ -63,6 +64,16 @@ public interface WorkloadType {
         /** Returns how many of the first machines vote on leases. */
         default int voters(int machines) {
             return 0;
+        }
+
+        /** Returns whether that machine has a typo in its list of voters. */
+        default boolean isStray(int machine, int machines) {
+            return false;
+        }
+
+        /** Returns the longest term of its leases. */
+        default Duration maxLeaseTerm() {
+            return Leases.TERM;
         }
     }
 

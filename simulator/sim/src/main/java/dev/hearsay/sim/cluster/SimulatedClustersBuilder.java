@@ -43,6 +43,8 @@ public final class SimulatedClustersBuilder {
 
     private IntFunction<Map<String, String>> tags = node -> Collections.emptyMap();
     private IntFunction<Voters> voters = node -> Voters.NONE;
+    private IntFunction<String> leaseGroups = node -> "";
+    private Duration maxLeaseTerm = Voters.NONE.maxTerm();
 
     SimulatedClustersBuilder(int nodes) {
         this.nodes = nodes;
@@ -163,6 +165,18 @@ public final class SimulatedClustersBuilder {
         return this;
     }
 
+    /** Supplies the lease group of a process, by the index of its machine. Default: empty, the unnamed group. */
+    public SimulatedClustersBuilder leaseGroups(IntFunction<String> value) {
+        leaseGroups = value;
+        return this;
+    }
+
+    /** Sets the longest term of a lease, as {@code Hearsay.Builder.maxLeaseTerm} does. Default 5 s. */
+    public SimulatedClustersBuilder maxLeaseTerm(Duration value) {
+        maxLeaseTerm = Voters.NONE.withMaxTerm(value).maxTerm();
+        return this;
+    }
+
     /** Assigns machines to zones, which may have networks of their own. By default all are in one. */
     public SimulatedClustersBuilder zones(Zones value) {
         zones = value;
@@ -181,11 +195,15 @@ public final class SimulatedClustersBuilder {
     }
 
     FixtureSettings common() {
-        return new FixtureSettings(seed, config, serf, state, wire, messages, voters);
+        return new FixtureSettings(seed, config, serf, state, wire, messages, this::votersOf);
     }
 
     SimulationBuilder.Announced announced(int node) {
-        Bytes meta = voters.apply(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
+        Bytes meta = votersOf(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
         return new SimulationBuilder.Announced(meta, Versions.SERF);
+    }
+
+    private Voters votersOf(int node) {
+        return voters.apply(node).withGroup(leaseGroups.apply(node)).withMaxTerm(maxLeaseTerm);
     }
 }

@@ -1,0 +1,63 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.api.lease.LeaseStatus;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** Keeps the condition {@code no_majority}. It asks the voters only while the member list gives cause. On the loop. */
+final class MajorityWatch {
+    private static final long EVERY = Time.SECOND;
+
+    /** A guess at how long the other voters take to start. Until then the condition is not logged. */
+    private static final long QUIET = 30 * Time.SECOND;
+
+    private static final String REMEDY = "start or reconnect the voters, and give all members the same list";
+
+    private final NodeLoop loop;
+    private final BooleanSupplier doubtful;
+    private final Consumer<Consumer<LeaseStatus>> survey;
+    private final long started;
+    private boolean watching;
+
+    MajorityWatch(NodeLoop loop, BooleanSupplier doubtful, Consumer<Consumer<LeaseStatus>> survey) {
+        this.loop = loop;
+        this.doubtful = doubtful;
+        this.survey = survey;
+        this.started = loop.nanoTime();
+    }
+
+    /** Follows a change of the member list. */
+    void check() {
+        if (!doubtful.getAsBoolean()) {
+            loop.conditions().clear(ConditionKind.NO_MAJORITY);
+        } else if (!watching) {
+            watching = true;
+            loop.schedule(this::ask, EVERY);
+        }
+    }
+
+    private void ask() {
+        watching = !loop.stopped() && doubtful.getAsBoolean();
+        if (watching) {
+            survey.accept(this::onStatus);
+        }
+    }
+
+    private void onStatus(LeaseStatus status) {
+        long able = status.voters().stream()
+                .filter(voter ->
+                        voter.state() == LeaseStatus.State.READY || voter.state() == LeaseStatus.State.STARTING)
+                .count();
+        if (able > status.voters().size() / 2 || !doubtful.getAsBoolean()) {
+            loop.conditions().clear(ConditionKind.NO_MAJORITY);
+        } else if (loop.nanoTime() - started < QUIET) {
+            loop.conditions()
+                    .raiseQuietly(ConditionKind.NO_MAJORITY, status.problem().orElseThrow(), REMEDY);
+        } else {
+            loop.conditions().raise(ConditionKind.NO_MAJORITY, status.problem().orElseThrow(), REMEDY);
+        }
+        loop.schedule(this::ask, EVERY);
+    }
+}
