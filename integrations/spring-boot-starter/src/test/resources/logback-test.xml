@@ -3,4 +3,6 @@
     <encoder><pattern>%d{HH:mm:ss.SSS} %level %logger{0}: %msg%n</pattern></encoder>
   </appender>
   <root level="ERROR"><appender-ref ref="console"/></root>
+  <logger name="dev.hearsay.spring.HearsayLockProvider" level="WARN"/>
+  <logger name="dev.hearsay.spring.LockNames" level="WARN"/>
 </configuration>

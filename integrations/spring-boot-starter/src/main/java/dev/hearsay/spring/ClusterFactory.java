@@ -116,6 +116,9 @@ final class ClusterFactory {
                     "hearsay.state.sync", "there is no file to synchronize. Set hearsay.state.file");
         }
         apply("hearsay.voters", String.join(",", properties.voters()), builder::voters);
+        apply("hearsay.lease-group", properties.leaseGroup(), builder::leaseGroup);
+        InvalidPropertyException.naming(
+                "hearsay.max-lease-term", () -> builder.maxLeaseTerm(properties.maxLeaseTerm()));
         apply(
                 "hearsay.state.file",
                 properties.state().file(),

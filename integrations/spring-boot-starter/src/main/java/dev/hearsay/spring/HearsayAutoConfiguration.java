@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.FirstJoin;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -10,6 +11,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
@@ -54,6 +56,22 @@ public final class HearsayAutoConfiguration {
     @Bean
     SeedJoin hearsayJoin(FirstJoin join, PartitionsHandover partitions) {
         return new SeedJoin(join, partitions);
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    Leases hearsayLeases(Cluster cluster) {
+        return Leases.of(cluster);
+    }
+
+    @Bean
+    JobShutdown hearsayJobs(Cluster cluster, HearsayProperties properties, ConfigurableApplicationContext context) {
+        return new JobShutdown(
+                cluster,
+                context,
+                InvalidPropertyException.requireWait(
+                        "hearsay.jobs.shutdown-timeout", properties.jobs().shutdownTimeout()));
     }
 
     @Bean

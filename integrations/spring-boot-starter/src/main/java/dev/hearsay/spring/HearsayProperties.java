@@ -18,6 +18,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param advertise Address at which other members reach this one, as host or host:port.
  * @param seeds Addresses or DNS names of other members. The node keeps asking them.
  * @param voters Names of the members that vote on leases, usually three. The same on all members.
+ * @param leaseGroup Group whose leases this member takes. Each group has its own voters and lock names.
+ * @param maxLeaseTerm Longest term of a lease, and the term of ShedLock's locks. The same in the whole group.
  * @param shedlock Whether ShedLock's locks are leases or claims. Defaults to leases if there are voters.
  * @param tags Tags of the member, at most 512 bytes in all.
  * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
@@ -34,6 +36,11 @@ record HearsayProperties(
         @Nullable String advertise,
         @DefaultValue List<String> seeds,
         @DefaultValue List<String> voters,
+        @Nullable String leaseGroup,
+
+        @DefaultValue("5s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration maxLeaseTerm,
+
         @Nullable Locks shedlock,
         @DefaultValue Map<String, String> tags,
         @Nullable String encrypt,
@@ -46,6 +53,7 @@ record HearsayProperties(
         @DefaultValue("2s") @DurationUnit(ChronoUnit.SECONDS)
         Duration drain,
 
+        @DefaultValue Jobs jobs,
         @DefaultValue Store state,
         @DefaultValue Registration registration) {
 
@@ -54,6 +62,20 @@ record HearsayProperties(
         LEASES,
         CLAIMS
     }
+
+    /**
+     * Work that runs under a lock.
+     *
+     * @param namespace Keeps ShedLock's names apart from those of other applications. Changing it renames all locks.
+     * @param enforceLockAtMostFor Whether a task that passes lockAtMostFor loses its lock. Otherwise it gets a warning.
+     * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed.
+     */
+    record Jobs(
+            @DefaultValue("") String namespace,
+            @DefaultValue("false") boolean enforceLockAtMostFor,
+
+            @DefaultValue("30s") @DurationUnit(ChronoUnit.SECONDS)
+            Duration shutdownTimeout) {}
 
     /**
      * Where shared state is kept.

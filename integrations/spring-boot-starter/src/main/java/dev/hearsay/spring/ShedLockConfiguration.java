@@ -1,8 +1,6 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
-import java.util.Objects;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -13,6 +11,7 @@ import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Provides ShedLock's {@link LockProvider} if the application has none, and names voters or asks for it. */
@@ -22,9 +21,13 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 final class ShedLockConfiguration {
     @Bean
     @ConditionalOnMissingBean
-    LockProvider hearsayLockProvider(Cluster cluster, HearsayProperties properties) {
-        return new HearsayLockProvider(
-                Leases.of(cluster), Objects.requireNonNullElse(properties.shedlock(), HearsayProperties.Locks.LEASES));
+    LockProvider hearsayLockProvider(
+            Cluster cluster, HearsayProperties properties, JobShutdown shutdown, Environment environment) {
+        LockNames names = new LockNames(
+                cluster,
+                properties.jobs().namespace(),
+                environment.getProperty("spring.application.name", "application"));
+        return new HearsayLockProvider(cluster, properties, names, shutdown);
     }
 
     static final class Wanted implements Condition {

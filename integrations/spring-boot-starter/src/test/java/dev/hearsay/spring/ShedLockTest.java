@@ -1,12 +1,18 @@
 package dev.hearsay.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -16,16 +22,24 @@ import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /** ShedLock's own annotations and interceptor, on leases and on claims. */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class ShedLockTest {
     private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -120,5 +134,137 @@ class ShedLockTest {
                         .getFailure()
                         .hasStackTraceContaining("hearsay.voters")
                         .hasStackTraceContaining("'a' twice"));
+    }
+
+    private static ApplicationContextRunner claiming(String... properties) {
+        return Contexts.runner()
+                .withPropertyValues("hearsay.shedlock=claims")
+                .withPropertyValues(properties)
+                .withBean("leave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(BOUND));
+    }
+
+    private static String seed(ApplicationContext context) {
+        return "hearsay.seeds=127.0.0.1:"
+                + context.getBean(Cluster.class).self().address().getPort();
+    }
+
+    /** Without a timeout of the starter's, the scheduler's own wait counts. */
+    @ParameterizedTest
+    @CsvSource({"60, 0", "0, 60"})
+    void shutdownKeepsTheLockUntilTheTaskHasEnded(int starterWaits, int schedulerWaits) {
+        AtomicInteger runs = new AtomicInteger();
+        CountDownLatch end = new CountDownLatch(1);
+        ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+        scheduler.setWaitForTasksToCompleteOnShutdown(true);
+        scheduler.setAwaitTerminationSeconds(schedulerWaits);
+        claiming()
+                .run(a -> claiming(seed(a), "hearsay.jobs.shutdown-timeout=" + starterWaits)
+                        .withBean("taskScheduler", ThreadPoolTaskScheduler.class, () -> scheduler)
+                        .withUserConfiguration(Scheduling.class)
+                        .withBean(Report.class, () -> new Report(runs, end))
+                        .run(b -> {
+                            await().atMost(BOUND).until(() -> runs.get() == 1);
+                            CompletableFuture<Void> closed = CompletableFuture.runAsync(b::close);
+                            var early = a.getBean(Leases.class)
+                                    .tryClaim("shedlock:report", Duration.ofSeconds(3))
+                                    .join();
+                            end.countDown();
+                            closed.join();
+                            assertThat(early).isEmpty();
+                            assertThat(a.getBean(Leases.class)
+                                            .tryClaim("shedlock:report", BOUND)
+                                            .join())
+                                    .isPresent();
+                        }));
+    }
+
+    @Test
+    void leaderStopsBeforeBeansAreDestroyed() {
+        List<String> steps = new CopyOnWriteArrayList<>();
+        Contexts.runner()
+                .withPropertyValues("hearsay.name=a", "hearsay.voters=a")
+                .withBean(
+                        "billing",
+                        DisposableBean.class,
+                        () -> () -> steps.add("destroyed"),
+                        bean -> bean.setDependsOn("hearsayCluster"))
+                .run(context -> {
+                    context.getBean(Leases.class).lead("billing", lease -> {
+                        steps.add("began");
+                        try {
+                            new CountDownLatch(1).await();
+                        } finally {
+                            steps.add("returned");
+                        }
+                    });
+                    await().atMost(BOUND).until(() -> !steps.isEmpty());
+                });
+        assertThat(steps).containsExactly("began", "returned", "destroyed");
+    }
+
+    @Test
+    void lockAtLeastForOutlivesTheProcess() {
+        Duration least = Duration.ofMinutes(30);
+        claiming().run(stays -> {
+            claiming(seed(stays))
+                    .run(old -> lock(old.getBean(LockProvider.class), "daily", least)
+                            .orElseThrow()
+                            .unlock());
+            await().atMost(BOUND)
+                    .until(() -> stays.getBean(Leases.class).claims().isEmpty());
+            claiming(seed(stays))
+                    .run(next -> assertThat(lock(next.getBean(LockProvider.class), "daily", least))
+                            .isEmpty());
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void overdueTaskGetsAWarningAndMayLoseItsLock(boolean enforced, CapturedOutput output) {
+        claiming("hearsay.jobs.enforce-lock-at-most-for=" + enforced).run(context -> {
+            LockProvider locks = context.getBean(LockProvider.class);
+            String name = "hung-" + enforced;
+            assertThat(locks.lock(new LockConfiguration(Instant.now(), name, Duration.ofMillis(50), Duration.ZERO)))
+                    .isPresent();
+            await().atMost(BOUND).until(() -> output.getAll().contains(name + "' has passed its lockAtMostFor"));
+            assertThat(lock(locks, name, Duration.ZERO).isPresent()).isEqualTo(enforced);
+        });
+    }
+
+    @Test
+    void equalNamesGetAWarningUnlessANamespaceSeparatesThem(CapturedOutput output) {
+        claiming().run(orders -> {
+            assertThat(lock(orders.getBean(LockProvider.class), "same", Duration.ZERO))
+                    .isPresent();
+            claiming(seed(orders), "spring.application.name=mail", "hearsay.jobs.namespace=mail")
+                    .run(mail -> assertThat(lock(mail.getBean(LockProvider.class), "same", Duration.ZERO))
+                            .isPresent());
+            assertThat(output).doesNotContain("also has a lock");
+            claiming(seed(orders), "spring.application.name=mail")
+                    .run(mail -> assertThat(lock(mail.getBean(LockProvider.class), "same", Duration.ZERO))
+                            .isEmpty());
+            assertThat(output).contains("'orders' also has a lock 'same'");
+        });
+    }
+
+    @Test
+    void missingMajorityEndsAnAttemptBeforeItsTimeout() {
+        Contexts.runner()
+                .withPropertyValues("hearsay.voters=x,y,z")
+                .run(context -> assertThatThrownBy(
+                                () -> lock(context.getBean(LockProvider.class), "job", Duration.ZERO))
+                        .hasMessageContaining("a lease needs 2 of 3 voters"));
+    }
+
+    @Test
+    void lockAtLeastForLastsInTheProcessWithoutSharedState(CapturedOutput output) {
+        claiming()
+                .withBean("off", HearsayCustomizer.class, () -> builder -> builder.state(StateConfig.OFF))
+                .run(context -> {
+                    LockProvider locks = context.getBean(LockProvider.class);
+                    lock(locks, "daily", Duration.ofMinutes(30)).orElseThrow().unlock();
+                    assertThat(lock(locks, "daily", Duration.ofMinutes(30))).isEmpty();
+                    assertThat(output).contains("may end with this process");
+                });
     }
 }

@@ -1,0 +1,100 @@
+package dev.hearsay.spring;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Leases;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.TaskScheduler;
+
+/** Holds the shutdown until locked work has ended, while the node renews its leases and all beans still work. */
+final class JobShutdown extends LifecycleStep {
+    private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);
+
+    private final Cluster cluster;
+    private final ConfigurableApplicationContext context;
+    private final Duration timeout;
+    private final Set<Work> open = ConcurrentHashMap.newKeySet();
+    private boolean stopping;
+
+    private record Work(String name, Thread thread, CompletableFuture<Void> ended) {}
+
+    JobShutdown(Cluster cluster, ConfigurableApplicationContext context, Duration timeout) {
+        super(JOBS);
+        this.cluster = cluster;
+        this.context = context;
+        this.timeout = timeout;
+    }
+
+    /** Has the shutdown wait for work on this thread. Once it waits, it admits only work that is nested in other work. */
+    synchronized boolean admit(String name, CompletableFuture<Void> ended) {
+        Work work = new Work(name, Thread.currentThread(), ended);
+        if (stopping && open.stream().noneMatch(outer -> outer.thread.equals(work.thread))) {
+            log.info("The task '{}' is skipped, because the application is shutting down", name);
+            return false;
+        }
+        open.add(work);
+        var unused = ended.thenRun(() -> open.remove(work));
+        return true;
+    }
+
+    @Override
+    void onStart() {}
+
+    @Override
+    void onStop() {
+        // Resigning is final, and a context that is only stopped may start again.
+        if (!context.isClosed()) {
+            return;
+        }
+        closeSchedulersBeforeNode();
+        boolean ended = CompletableFuture.allOf(stopAdmitting(), resign())
+                .handle((done, nodeClosed) -> true)
+                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
+        if (!ended) {
+            log.warn(
+                    "The shutdown goes on after {} ms (hearsay.jobs.shutdown-timeout) without waiting for {}."
+                            + " Another instance may start the same work",
+                    timeout.toMillis(),
+                    open.isEmpty()
+                            ? "the jobs of lead()"
+                            : open.stream().map(Work::name).toList());
+        }
+    }
+
+    /** A task that closes the context itself cannot end first. */
+    private synchronized CompletableFuture<Void> stopAdmitting() {
+        stopping = true;
+        return CompletableFuture.allOf(open.stream()
+                .filter(work -> !work.thread.equals(Thread.currentThread()))
+                .map(Work::ended)
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> resign() {
+        try {
+            return Leases.of(cluster).resign();
+        } catch (UnsupportedOperationException | IllegalStateException noLeases) {
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
+    /** A scheduler may be set to wait for its tasks for longer than the timeout. */
+    private void closeSchedulersBeforeNode() {
+        for (String node : context.getBeanNamesForType(Cluster.class, false, false)) {
+            for (Class<?> type : List.of(TaskScheduler.class, ScheduledExecutorService.class)) {
+                for (String scheduler : context.getBeanNamesForType(type, false, false)) {
+                    context.getBeanFactory().registerDependentBean(node, scheduler);
+                }
+            }
+        }
+    }
+}
