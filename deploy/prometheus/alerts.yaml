@@ -28,10 +28,25 @@ groups:
           summary: "{{ $labels.instance }} is cut off from its cluster"
           description: "Its answers are empty or stale. Run `hearsay doctor` there."
 
+      - alert: HearsayNoMajority
+        expr: hearsay_condition{name="no_majority"} == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot get leases"
+          description: "Its locked jobs do not run. `hearsay leases` says which voters are missing."
+
+      - alert: HearsayLeaseLost
+        expr: hearsay_condition{name="lease_lost"} == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} could not renew a lease"
+          description: "Its log names the lease. Check whether the job has finished, and consider a longer term."
+
       # All conditions that have no rule of their own.
       - alert: HearsayCondition
         expr: |
-          hearsay_condition{name!~"cut_off|unreachable|no_udp|clock_off|state_.*full|store_(missing|failing|damaged)"} == 1
+          hearsay_condition{name!~"cut_off|no_majority|lease_lost|unreachable|no_udp|clock_off|state_.*full|store_(missing|failing|damaged)"} == 1
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.metrics.ClusterMetrics;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.Service;
@@ -90,6 +91,11 @@ class AlertsFireTest {
                 simulate(pool -> pool.clusters().forEach(node -> node.wire(wire -> WireConfig.PLAIN)));
             case "Condition" ->
                 simulate(pool -> pool.await(pool.cluster(0).keys().use(GossipKey.parse(KEY)), MINUTE));
+            case "NoMajority", "LeaseLost" ->
+                simulate(pool -> {
+                    pool.await(Leases.of(pool.cluster(0)).hold("job"), MINUTE);
+                    pool.isolate(0);
+                });
             case "StateNearlyFull" -> simulate(pool -> write(pool, 80));
             case "StateFull" -> simulate(pool -> write(pool, 101));
             case "ClocksApart" -> simulate(pool -> pool.setClock(0, Duration.ofMinutes(5)));
@@ -110,6 +116,7 @@ class AlertsFireTest {
     private void simulate(Consumer<SimulatedClusters> fault) {
         SimulatedClusters pool = SimulatedClusters.of(3)
                 .seed(1)
+                .voters(0, 1, 2)
                 .together()
                 .wire(WireConfig.PLAIN.toBuilder()
                         .keyring(Keyring.of(GossipKey.parse(KEY)))

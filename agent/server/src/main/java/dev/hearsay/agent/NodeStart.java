@@ -42,6 +42,7 @@ final class NodeStart {
                 .bind(bind.host(), bind.port())
                 .tags(settings.tags())
                 .voters(settings.<String>list(Setting.VOTERS).toArray(new String[0]))
+                .maxLeaseTerm(settings.time(Setting.MAX_LEASE_TERM))
                 .config(settings.config())
                 .serf(settings.serf())
                 .wire(settings.wire())
@@ -49,6 +50,9 @@ final class NodeStart {
                 .validateNames(settings.on(Setting.VALIDATE_NODE_NAMES))
                 .scriptChecks(settings.scriptChecks() != ScriptChecks.OFF)
                 .state(settings.state());
+        if (settings.has(Setting.LEASE_GROUP)) {
+            builder.leaseGroup(settings.text(Setting.LEASE_GROUP));
+        }
         if (settings.has(Setting.NODE)) {
             builder.name(settings.text(Setting.NODE));
         }

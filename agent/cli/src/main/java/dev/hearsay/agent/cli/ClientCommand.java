@@ -47,17 +47,25 @@ abstract class ClientCommand extends PlainCommand {
     /** Names the action for an error line, such as "retrieving members". */
     abstract String doing();
 
+    /** Returns where the agent listens. */
+    final InetSocketAddress address() throws UsageException {
+        String from = rpcAddrFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_ADDR", "") : rpcAddrFlag;
+        String text = from.isEmpty() ? "127.0.0.1:" + DEFAULT_PORT : from;
+        return FlagValues.resolved(rpcAddrFlag.isEmpty() ? "SERF_RPC_ADDR" : "-rpc-addr", text, DEFAULT_PORT);
+    }
+
+    final RpcClient connect(InetSocketAddress at) throws IOException, RpcException {
+        return RpcClient.connect(
+                at, rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag);
+    }
+
     @Override
     public final Integer call() throws UsageException {
         check();
-        String from = rpcAddrFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_ADDR", "") : rpcAddrFlag;
-        String text = from.isEmpty() ? "127.0.0.1:" + DEFAULT_PORT : from;
-        String token = rpcAuthFlag.isEmpty() ? System.getenv().getOrDefault("SERF_RPC_AUTH", "") : rpcAuthFlag;
-        InetSocketAddress at =
-                FlagValues.resolved(rpcAddrFlag.isEmpty() ? "SERF_RPC_ADDR" : "-rpc-addr", text, DEFAULT_PORT);
+        InetSocketAddress at = address();
         RpcClient agent;
         try {
-            agent = RpcClient.connect(at, token);
+            agent = connect(at);
         } catch (IOException | RpcException e) {
             err.println("Error connecting to Hearsay agent at " + HostPort.of(at) + ": " + reason(e));
             return 1;

@@ -28,7 +28,7 @@ final class GuardedProcess implements AutoCloseable {
 
     /** Each line has whole seconds, which old shells need, and the known processes. */
     private static final String WATCHDOG = """
-            trap '' HUP INT QUIT TERM TSTP
+            trap '' HUP INT QUIT TERM TSTP USR1 USR2 ALRM
             read -r seconds && [ "$seconds" != done ] || exit
             while read -r -t "$seconds" next known; do
                 [ "$next" = done ] && exit
@@ -51,6 +51,11 @@ final class GuardedProcess implements AutoCloseable {
     private @Nullable Process process;
     private long lookedAt = System.nanoTime() - LOOK_EVERY_NANOS;
     private boolean signalled;
+    private boolean terminatedAny;
+    private final SignalRelay relay = new SignalRelay();
+
+    /** Whether TERM has reached the whole process group, so that the children need no second one. */
+    private volatile boolean groupTerminated;
 
     /** Starts the watchdog, unless it runs. Returns false if there is no bash. */
     boolean startWatchdog() {
@@ -77,6 +82,7 @@ final class GuardedProcess implements AutoCloseable {
         UserLocale.restore(builder.environment());
         builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
         builder.environment().put(MARK, id);
+        relay.prepare();
         process = builder.start();
         family.add(process.toHandle());
         if (signalled) {
@@ -84,14 +90,15 @@ final class GuardedProcess implements AutoCloseable {
         }
     }
 
-    /** Passes a request to stop on to the command: the first as TERM, a further one as KILL. Any thread. */
-    synchronized void passSignal() {
-        if (process != null && signalled) {
+    /** Passes a signal on to the command by its name. A second INT or TERM becomes KILL. Any thread. */
+    synchronized void passSignal(String signal) {
+        boolean stops = process == null || signal.equals("INT") || signal.equals("TERM");
+        if (process != null && stops && signalled) {
             process.destroyForcibly();
-        } else if (process != null) {
-            process.destroy();
+        } else if (process != null && relay.pass(signal, process.toHandle()) && signal.equals("TERM")) {
+            groupTerminated = true;
         }
-        signalled = true;
+        signalled |= stops;
     }
 
     boolean isAlive() {
@@ -124,13 +131,28 @@ final class GuardedProcess implements AutoCloseable {
         }
     }
 
-    /** Ends what still runs, with TERM and after the grace with KILL, and returns the command's exit code. */
-    int end(long graceNanos) throws IOException {
-        long killAt = System.nanoTime() + graceNanos;
+    /** Sends TERM to what still runs. */
+    void terminate() {
         findAll();
-        family.forEach(ProcessHandle::destroy);
-        while (family.stream().anyMatch(GuardedProcess::runs) && System.nanoTime() - killAt < 0) {
-            LockSupport.parkNanos(10_000_000);
+        terminatedAny = !family.isEmpty();
+        if (!isAlive() && !family.isEmpty()) {
+            // The signal that has ended the command may still be on its way through this JVM.
+            LockSupport.parkNanos(100_000_000);
+        }
+        if (!groupTerminated) {
+            family.forEach(ProcessHandle::destroy);
+        }
+    }
+
+    /** Returns whether the command or any of its children runs. */
+    boolean anyRuns() {
+        return family.stream().anyMatch(GuardedProcess::runs);
+    }
+
+    /** Sends KILL to what still runs, and returns the command's exit code. */
+    int kill() throws IOException {
+        if (terminatedAny) {
+            findAll();
         }
         // Again, because one of them may have started another meanwhile.
         for (int round = 0; round < 3 && !family.isEmpty(); round++) {
@@ -183,7 +205,8 @@ final class GuardedProcess implements AutoCloseable {
 
     /** Dismisses the watchdog. If the command was not ended, the watchdog kills it. */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
+        relay.close();
         if (!isAlive()) {
             tell("done");
         }

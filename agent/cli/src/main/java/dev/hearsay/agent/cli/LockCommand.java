@@ -8,13 +8,17 @@ import dev.hearsay.agent.rpc.LeaseClient.Poll;
 import dev.hearsay.agent.rpc.LeaseClient.State;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.api.lease.Leases;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -34,17 +38,20 @@ import picocli.CommandLine.Parameters;
                     + "needs agents with -voters.",
             "",
             "The command gets the fencing token in HEARSAY_LEASE_TOKEN. If the lease cannot be renewed or the agent "
-                    + "hangs, the command and its children get TERM, and a second later KILL, before anybody else can "
+                    + "hangs, the command and its children get TERM, and then KILL, before anybody else can "
                     + "have the lease. Children that outlive the command are ended in the same way.",
+            "",
+            "HUP, INT, TERM, USR1, USR2 and ALRM are passed on. A second INT or TERM kills the command.",
             ""
         },
         footer = {
             "",
             "Examples:",
             "  hearsay lock scheduler -- ./scheduler --port 8080",
+            "  hearsay lock -at-least=23h mail -- ./send-daily-mail",
             "  hearsay lock -try backup -- sh -c 'pg_dump shop > shop-$HEARSAY_LEASE_TOKEN.sql'",
             "",
-            "Exits with the command's code, or with 75 if -try or -timeout gave up, 76 if the lease was lost, 127 if the "
+            "Exits with the command's code, or with 75 if -try, -at-least or -timeout gave up, 76 if the lease was lost, 127 if the "
                     + "command cannot start, and 1 for other errors."
         })
 final class LockCommand extends ClientCommand {
@@ -53,11 +60,16 @@ final class LockCommand extends ClientCommand {
 
     private static final int LOST = 76;
     private static final int CANNOT_START = 127;
-    private static final int INTERRUPTED = 130;
-    private static final int TERMINATED = 143;
 
-    /** Between TERM and KILL. */
-    private static final long GRACE_NANOS = 1_000_000_000;
+    /** The signals that are passed on, and the exit code if one ends the wait. The JVM keeps QUIT to itself. */
+    private static final Map<String, Integer> SIGNALS =
+            Map.of("HUP", 129, "INT", 130, "USR1", 138, "USR2", 140, "ALRM", 142, "TERM", 143);
+
+    /** The errors of an agent that is stopping or starting. The protocol has only texts. */
+    private static final Pattern RESTARTING =
+            Pattern.compile("(is closed|has left the cluster|is shutting down|try again)$");
+
+    private static final long RECONNECT_NANOS = 500_000_000;
 
     /** Between KILL and the lease's end, for a busy machine. */
     private static final long MARGIN_NANOS = 500_000_000;
@@ -78,6 +90,26 @@ final class LockCommand extends ClientCommand {
     @Option(names = "-timeout", paramLabel = "TIME", description = "Gives up after this time. Default: never.")
     private String timeoutFlag = "";
 
+    @Option(
+            names = "-at-least",
+            paramLabel = "TIME",
+            description = "Gives up if a run with this flag began less than its TIME ago, on any host. Implies -try.")
+    private String atLeastFlag = "";
+
+    @Option(
+            names = "-term",
+            paramLabel = "TIME",
+            description =
+                    "The lease's term, up to the agent's -max-lease-term. A longer one outlasts longer cuts, and moves later after a crash. Default: 5s.")
+    private String termFlag = "";
+
+    @Option(
+            names = "-grace",
+            paramLabel = "TIME",
+            description =
+                    "The time between TERM and KILL. If renewals fail, it is at most a fifth of the term. Default: 10s.")
+    private String graceFlag = "";
+
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
@@ -86,10 +118,14 @@ final class LockCommand extends ClientCommand {
     private final List<String> words = new ArrayList<>();
 
     private long timeoutNanos = Long.MAX_VALUE;
+    private long atLeastNanos;
+    private long termNanos;
+    private long graceNanos;
 
     /** Completes when the wait is over: with the exit code if a signal has ended it. */
     private final CompletableFuture<@Nullable Integer> decided = new CompletableFuture<>();
 
+    private volatile @Nullable LeaseClient connection;
     private volatile @Nullable Promise promise;
     private volatile @Nullable String problem;
     private volatile boolean taken;
@@ -111,9 +147,18 @@ final class LockCommand extends ClientCommand {
         if (words.size() < 2) {
             throw new UsageException("give a name and a command, as in: lock backup -- ./backup.sh");
         }
-        if (!timeoutFlag.isEmpty()) {
-            timeoutNanos = TimeUnit.NANOSECONDS.convert(FlagValues.duration("-timeout", timeoutFlag));
+        if (claimFlag && !termFlag.isEmpty()) {
+            throw new UsageException("a claim has no term: leave out -claim or -term");
         }
+        timeoutNanos = nanos("-timeout", timeoutFlag, Long.MAX_VALUE);
+        atLeastNanos = nanos("-at-least", atLeastFlag, 0);
+        termNanos = nanos("-term", termFlag, Leases.TERM.toNanos());
+        graceNanos = nanos("-grace", graceFlag, TimeUnit.SECONDS.toNanos(10));
+        tryFlag |= atLeastNanos > 0;
+    }
+
+    private static long nanos(String flag, String text, long otherwise) throws UsageException {
+        return text.isEmpty() ? otherwise : TimeUnit.NANOSECONDS.convert(FlagValues.duration(flag, text));
     }
 
     @Override
@@ -127,15 +172,14 @@ final class LockCommand extends ClientCommand {
 
     @Override
     int run(RpcClient agent) throws IOException {
-        LeaseClient leases = new LeaseClient(agent);
-        DaemonThreads.start("lock", () -> follow(leases));
+        DaemonThreads.start("lock", () -> followAgents(agent));
         var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
         try (GuardedProcess process = new GuardedProcess()) {
-            Signals.listen(signal -> {
-                process.passSignal();
-                decided.complete(signal.equals("interrupt") ? INTERRUPTED : TERMINATED);
-            });
+            SIGNALS.forEach((signal, code) -> Signals.on(signal, () -> {
+                process.passSignal(signal);
+                decided.complete(code);
+            }));
             process.startWatchdog();
             Integer signalled = decided.join();
             Promise granted = promise;
@@ -145,7 +189,10 @@ final class LockCommand extends ClientCommand {
             return granted == null ? giveUp() : supervise(process, granted);
         } finally {
             try {
-                leases.release();
+                LeaseClient leases = connection;
+                if (leases != null) {
+                    leases.release();
+                }
             } catch (IOException gone) {
                 // The lease runs out by itself.
             }
@@ -156,38 +203,73 @@ final class LockCommand extends ClientCommand {
         if (problem != null) {
             throw new IOException(problem);
         }
-        String why = taken ? " has a holder" : " was not granted within " + timeoutFlag + whyWaiting;
+        String held = atLeastNanos > 0 ? " has a holder, or the -at-least of an earlier run lasts" : " has a holder";
+        String why = taken ? held : " was not granted within " + timeoutFlag + whyWaiting;
         err.println("Not running the command: " + what() + why);
         return NOT_ACQUIRED;
     }
 
-    /** Asks for the name, and keeps the {@link #promise} current. */
-    private void follow(LeaseClient leases) {
+    /** Follows the agent, and its later processes for as long as this is a standby. */
+    private void followAgents(RpcClient first) {
         try {
-            leases.acquire(words.get(0), claimFlag, tryFlag);
-            long began = System.nanoTime();
-            boolean explained = claimFlag || tryFlag;
-            while (!taken && problem == null) {
-                long sentNanos = System.nanoTime();
-                long sentMillis = System.currentTimeMillis();
-                Poll poll = leases.poll();
-                if (poll.state() == State.HELD) {
-                    Duration left = poll.remaining();
-                    promise = new Promise(poll.token(), sentNanos + left.toNanos(), sentMillis + left.toMillis());
-                    decided.complete(null);
-                } else if (poll.state() == State.LOST) {
-                    problem = claimFlag ? "another member holds it, or the agent leaves" : "the agent has lost it";
-                } else if (poll.state() == State.TAKEN) {
-                    taken = true;
-                } else if (!explained && sentNanos - began > EXPLAIN_AFTER_NANOS) {
-                    explained = true;
-                    explain(leases);
-                }
-            }
+            follow(first);
         } catch (IOException | RpcException | RuntimeException e) {
-            problem = PlainText.line(String.valueOf(e.getMessage()));
+            if (waitsOnAfter(e)) {
+                err.println("Waiting for " + what() + whyWaiting);
+            }
+        }
+        while (!taken && problem == null && !decided.isDone()) {
+            LockSupport.parkNanos(RECONNECT_NANOS);
+            try (RpcClient next = connect(address())) {
+                follow(next);
+            } catch (IOException | RpcException | UsageException | RuntimeException e) {
+                waitsOnAfter(e);
+            }
         }
         decided.complete(null);
+    }
+
+    /** Notes a failure, and returns whether it is worth waiting for the agent's return. */
+    private boolean waitsOnAfter(Exception failure) {
+        String reason = PlainText.line(String.valueOf(failure.getMessage()));
+        boolean restarts = failure instanceof IOException
+                || failure instanceof UsageException
+                || RESTARTING.matcher(reason).find();
+        if (restarts && !tryFlag && !decided.isDone()) {
+            whyWaiting = ": the agent is unavailable (" + reason + ")";
+            return true;
+        }
+        problem = reason;
+        return false;
+    }
+
+    /** Asks for the name, and keeps the {@link #promise} current. */
+    private void follow(RpcClient agent) throws IOException, RpcException {
+        LeaseClient leases = new LeaseClient(agent);
+        connection = leases;
+        leases.acquire(words.get(0), claimFlag, tryFlag, termNanos, atLeastNanos);
+        whyWaiting = "";
+        long began = System.nanoTime();
+        boolean explained = claimFlag || tryFlag;
+        while (!taken && problem == null) {
+            long sentNanos = System.nanoTime();
+            long sentMillis = System.currentTimeMillis();
+            Poll poll = leases.poll();
+            if (poll.state() == State.HELD && poll.term().isZero() && (atLeastNanos > 0 || !termFlag.isEmpty())) {
+                problem = "-at-least and -term need an agent of release 0.4 or later";
+            } else if (poll.state() == State.HELD) {
+                Duration left = poll.remaining();
+                promise = new Promise(poll.token(), sentNanos + left.toNanos(), sentMillis + left.toMillis());
+                decided.complete(null);
+            } else if (poll.state() == State.LOST) {
+                problem = claimFlag ? "another member holds it, or the agent leaves" : "the agent has lost it";
+            } else if (poll.state() == State.TAKEN) {
+                taken = true;
+            } else if (!explained && sentNanos - began > EXPLAIN_AFTER_NANOS) {
+                explained = true;
+                explain(leases);
+            }
+        }
     }
 
     /** Waiting for a holder is this command's job. Waiting for voters is worth a line. */
@@ -219,18 +301,38 @@ final class LockCommand extends ClientCommand {
             process.await(TICK_MILLIS);
         }
         // If this process was stopped, the watchdog has ended the command.
-        boolean lost = process.isAlive() || nanosLeft() < GRACE_NANOS + MARGIN_NANOS;
+        boolean lost = process.isAlive() || nanosLeft() < reserveNanos();
         if (lost) {
             String why = problem != null ? problem : "it has not been renewed in time";
             err.println("Error: ending the command, because " + what() + " is not safe any more: " + why);
         }
-        int code = process.end(Math.min(GRACE_NANOS, nanosLeft() - MARGIN_NANOS));
+        long began = System.nanoTime();
+        process.terminate();
+        while (process.anyRuns()
+                && nanosLeft() > MARGIN_NANOS
+                && System.nanoTime() - began < (problem == null ? graceNanos : shortGraceNanos())) {
+            if (nanosLeft() > TimeUnit.SECONDS.toNanos(1) + MARGIN_NANOS) {
+                process.allow(nanosLeft() - MARGIN_NANOS / 2);
+            }
+            LockSupport.parkNanos(10_000_000);
+        }
+        int code = process.kill();
         return lost ? LOST : code;
     }
 
     /** Returns whether there is still time to end the command in order. */
     private boolean safe() {
-        return problem == null && nanosLeft() > GRACE_NANOS + MARGIN_NANOS;
+        return problem == null && nanosLeft() > reserveNanos();
+    }
+
+    /** The grace when the lease is running out. */
+    private long shortGraceNanos() {
+        return Math.min(graceNanos, termNanos / 5);
+    }
+
+    /** The time that ending the command needs. The watchdog counts in whole seconds. */
+    private long reserveNanos() {
+        return Math.max(TimeUnit.SECONDS.toNanos(1), shortGraceNanos()) + MARGIN_NANOS;
     }
 
     private long nanosLeft() {

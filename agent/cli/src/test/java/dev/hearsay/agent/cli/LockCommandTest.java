@@ -62,7 +62,9 @@ class LockCommandTest {
     }
 
     private Process lock(String rpcFlag, String... args) throws IOException {
-        List<String> command = AgentProcess.hearsay("lock", rpcFlag);
+        // In a process group of its own, which tests can signal.
+        List<String> command = new ArrayList<>(List.of("setsid"));
+        command.addAll(AgentProcess.hearsay("lock", rpcFlag));
         command.addAll(List.of(args));
         locks.add(new ProcessBuilder(command)
                 .directory(folder.toFile())
@@ -200,6 +202,76 @@ class LockCommandTest {
             assertEquals("", output());
             Await.until("the watchdog ends", Duration.ofMinutes(1), () -> !runs(watchdog));
         }
+    }
+
+    @Test
+    void atLeastOutlivesTheLease() throws Exception {
+        assertEquals(
+                0, lock(voter.rpcFlag(), "-at-least=1h", "daily", "--", "true").waitFor(), output());
+        leases().hold("daily").get().close();
+        assertEquals(
+                75, lock(voter.rpcFlag(), "-at-least=1h", "daily", "--", "true").waitFor(), output());
+        leases().hold("daily").get().close();
+    }
+
+    @Test
+    void impossibleTermsAreRefused() throws Exception {
+        assertSays("-max-lease-term", voter.type("lock", "-term=30s", "long", "--", "true"));
+        assertSays("a claim has no term", voter.type("lock", "-claim", "-term=5s", "long", "--", "true"));
+    }
+
+    @Test
+    void signalsReachTheCommandOnce() throws Exception {
+        String script =
+                "trap '' USR1 USR2 ALRM; sleep 600 & for s in USR1 USR2 ALRM; do trap \"echo $s >>pids\" $s; done; echo up >pids; while :; do wait; done";
+        Process lock = lock(voter.rpcFlag(), "signals", "--", "sh", "-c", script);
+        awaitPids(1);
+        signal("USR2", lock.pid());
+        awaitPids(2);
+        signal("ALRM", lock.pid());
+        awaitPids(3);
+        signal("USR1", -lock.pid());
+        awaitPids(4);
+        lock.toHandle().destroy();
+        assertEquals(143, lock.waitFor(), output());
+        assertEquals(List.of("up", "USR2", "ALRM", "USR1"), awaitPids(4));
+    }
+
+    @Test
+    void childMayFinishWithinTheGrace() throws Exception {
+        String script = "(trap '' TERM; echo up >pids; sleep 6; echo finished) & wait";
+        Process lock = lock(voter.rpcFlag(), "-grace=1m", "grace", "--", "sh", "-c", script);
+        awaitPids(1);
+        signal("TERM", -lock.pid());
+        assertEquals(143, lock.waitFor(), output());
+        assertSays("finished", output());
+    }
+
+    @Test
+    void standbyOutlivesItsAgent() throws Exception {
+        String[] flags = {
+            "-voters=a", "-join=127.0.0.1:" + voter.cluster().self().address().getPort()
+        };
+        Process lock;
+        try (Lease first = leases().hold("standby").get();
+                AgentProcess agent = AgentProcess.startHearsay("c", "127.0.60.1", flags)) {
+            lock = lock("-rpc-addr=" + agent.rpc(), first.name(), "--", "echo", "ran");
+            awaitWatchdog(lock);
+            agent.kill();
+        }
+        try (AgentProcess again = AgentProcess.startHearsay("c", "127.0.60.1", flags)) {
+            assertEquals(0, lock.waitFor(), output());
+            assertSays("ran\n", output());
+            again.leave();
+        }
+    }
+
+    private static void signal(String name, long target) throws Exception {
+        assertEquals(
+                0,
+                new ProcessBuilder("bash", "-c", "kill -s " + name + " -- " + target)
+                        .start()
+                        .waitFor());
     }
 
     private static ProcessHandle awaitWatchdog(Process lock) {

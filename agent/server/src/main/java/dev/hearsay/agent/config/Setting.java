@@ -19,6 +19,7 @@ import dev.hearsay.core.HeartbeatConfig;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.detector.Guards;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.GossipKey;
@@ -99,6 +100,13 @@ public enum Setting {
     VOTERS(list("voters", RawValue::voters)
             .flag("-voters", "NAME,...", "The members that vote on leases, usually three. The same on all members.")
             .example("[web-1, web-2, web-3]")),
+    LEASE_GROUP(text("lease_group", "")
+            .as(name -> Voters.NONE.withGroup(name).group())
+            .flag("-lease-group", "NAME", "The group whose leases this agent takes. Each group has its own voters.")
+            .example("billing")),
+    MAX_LEASE_TERM(time("max_lease_term", "5s")
+            .rule(Voters::allowsTerm, "must be 5s to 5m")
+            .flag("-max-lease-term", "TIME", "The longest term of a lease, up to 5m. The same in the whole group.")),
     DISCOVER(text("discover", "")
             .flag("-discover", "NAME", "Finds other members with the same NAME by multicast DNS, and joins them.")
             .example("my-cluster")),

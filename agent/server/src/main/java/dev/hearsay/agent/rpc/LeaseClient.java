@@ -22,16 +22,20 @@ public final class LeaseClient {
      * The answer to a poll.
      *
      * @param remaining how long the name stays held, counted from before the poll was sent
+     * @param term zero from an agent of release 0.3, which knows neither terms nor cooldowns
      */
-    public record Poll(State state, long token, Duration remaining) {}
+    public record Poll(State state, long token, Duration remaining, Duration term) {}
 
     public LeaseClient(RpcClient agent) {
         this.agent = agent;
     }
 
     /** Asks for a name. Follow it with {@link #poll}, at least every five seconds. */
-    public void acquire(String name, boolean claim, boolean once) throws IOException, RpcException {
-        agent.call(RpcCommand.LOCK_ACQUIRE, map("Claim", claim, "Name", name, "Try", once));
+    public void acquire(String name, boolean claim, boolean once, long termNanos, long atLeastNanos)
+            throws IOException, RpcException {
+        agent.call(
+                RpcCommand.LOCK_ACQUIRE,
+                map("AtLeast", atLeastNanos, "Claim", claim, "Name", name, "Term", termNanos, "Try", once));
     }
 
     /** Returns within a quarter of a second, unless the agent hangs. */
@@ -40,7 +44,8 @@ public final class LeaseClient {
         return new Poll(
                 State.valueOf(body.text("State").toUpperCase(Locale.ROOT)),
                 body.number("Token"),
-                Duration.ofNanos(body.number("Remaining")));
+                Duration.ofNanos(body.number("Remaining")),
+                Duration.ofNanos(body.number("Term")));
     }
 
     /** Has the agent release the name, without waiting for an answer. Another thread may be in {@link #poll}. */

@@ -3,6 +3,8 @@ package dev.hearsay.agent.rpc;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Grant;
 import dev.hearsay.api.lease.Lease;
 import dev.hearsay.api.lease.Leases;
@@ -22,9 +24,10 @@ import org.jspecify.annotations.Nullable;
  * so that a release does not wait behind one.
  *
  * <ul>
- *   <li>{@code lock-acquire} takes {@code Name}, {@code Claim} and {@code Try}, and returns at once.
+ *   <li>{@code lock-acquire} takes {@code Name}, {@code Claim} and {@code Try}, and returns at once. {@code Term} and
+ *       {@code AtLeast}, the time of a cooldown, are optional and in nanoseconds. A cooldown counts as a holder.
  *   <li>{@code lock-poll} waits briefly for a change. It answers {@code State} ({@code waiting}, {@code taken},
- *       {@code held} or {@code lost}), and if held, {@code Token} and {@code Remaining} in nanoseconds.
+ *       {@code held} or {@code lost}), and if held, {@code Token}, and {@code Remaining} and {@code Term} in nanoseconds.
  *   <li>{@code lock-problem} answers {@code Problem}: why the voters cannot grant the name, or an empty text.
  *   <li>{@code lock-release} gives it back.
  * </ul>
@@ -33,9 +36,6 @@ import org.jspecify.annotations.Nullable;
  * keeps the name until then, because the client's command may still run.
  */
 final class RpcLock implements AutoCloseable {
-    /** A client that is silent for so long is past all that it was promised. */
-    static final int SILENCE_MILLIS = (int) Leases.TERM.toMillis();
-
     private static final long POLL_MILLIS = 250;
 
     /** A claim promises no time. This is how long its client waits for an agent that hangs. */
@@ -46,29 +46,67 @@ final class RpcLock implements AutoCloseable {
 
     private final Leases leases;
     private final String name;
+    private final Duration term;
     private final CompletableFuture<?> request;
-    private final CompletableFuture<Optional<? extends Grant>> outcome;
+    private final CompletableFuture<Optional<Grant>> outcome;
     private final ExecutorService poller = Executors.newSingleThreadExecutor(DaemonThreads.named("rpc-lock"));
     private CompletableFuture<?> polled = CompletableFuture.completedFuture(null);
+
+    /** Until when a release waits, so that the cooldown reaches the others before the name does. */
+    private volatile long spreadUntil = System.nanoTime();
 
     // On the poller's thread.
     private long keepUntil = System.nanoTime();
     private boolean told;
 
-    private RpcLock(Leases leases, String name, CompletableFuture<?> request) {
-        this.leases = leases;
-        this.name = name;
-        this.request = request;
-        this.outcome = request.thenApply(result ->
-                result instanceof Optional<?> maybe ? maybe.map(Grant.class::cast) : Optional.of((Grant) result));
+    private RpcLock(Cluster cluster, RpcMap body) {
+        this.leases = Leases.of(cluster);
+        this.name = body.text("Name");
+        this.term = body.number("Term") == 0 ? Leases.TERM : Duration.ofNanos(body.number("Term"));
+        boolean once = body.flag("Try");
+        if (body.flag("Claim")) {
+            this.request = once ? leases.tryClaim(name) : leases.claim(List.of(name));
+        } else {
+            this.request = once
+                    ? leases.withTerm(term).tryHold(name)
+                    : leases.withTerm(term).hold(name);
+        }
+        long atLeast = body.number("AtLeast");
+        this.outcome = request.thenCompose(result -> {
+            Optional<Grant> grant =
+                    result instanceof Optional<?> maybe ? maybe.map(Grant.class::cast) : Optional.of((Grant) result);
+            return grant.isPresent() && atLeast > 0
+                    ? startCooldown(cluster, grant.get(), atLeast)
+                    : CompletableFuture.completedFuture(grant);
+        });
     }
 
-    static RpcLock acquire(Leases leases, RpcMap body) throws RpcException {
-        String name = body.text("Name");
-        boolean once = body.flag("Try");
-        return RpcActions.checked(() -> body.flag("Claim")
-                ? new RpcLock(leases, name, once ? leases.tryClaim(name) : leases.claim(List.of(name)))
-                : new RpcLock(leases, name, once ? leases.tryHold(name) : leases.hold(name)));
+    static RpcLock acquire(Cluster cluster, RpcMap body) throws RpcException {
+        return RpcActions.checked(() -> new RpcLock(cluster, body));
+    }
+
+    /** Releases the grant and completes empty if an earlier cooldown lasts, or the client has given up. */
+    private CompletableFuture<Optional<Grant>> startCooldown(Cluster cluster, Grant grant, long nanos) {
+        Cooldowns cooldowns = Cooldowns.of(cluster);
+        return cooldowns
+                .isActive(name)
+                .thenCompose(active -> {
+                    if (active || poller.isShutdown()) {
+                        return CompletableFuture.completedFuture(Optional.<Grant>empty());
+                    }
+                    spreadUntil = System.nanoTime() + Math.min(nanos, Leases.TERM.toNanos());
+                    return cooldowns.start(name, Duration.ofNanos(nanos)).thenApply(started -> Optional.of(grant));
+                })
+                .whenComplete((kept, failure) -> {
+                    if (failure != null || kept.isEmpty()) {
+                        grant.close();
+                    }
+                });
+    }
+
+    /** A client that is silent for so long is past all that it was promised. */
+    int silenceMillis() {
+        return (int) term.toMillis();
     }
 
     /** Has the poll answered, once the one before it is. */
@@ -106,7 +144,7 @@ final class RpcLock implements AutoCloseable {
             return map("State", "lost");
         }
         keepUntil = System.nanoTime() + (grant instanceof Lease ? remaining : CLAIM_LINGER).toNanos();
-        return map("Remaining", remaining.toNanos(), "State", "held", "Token", grant.token());
+        return map("Remaining", remaining.toNanos(), "State", "held", "Term", term.toNanos(), "Token", grant.token());
     }
 
     Map<String, @Nullable Object> problem() throws RpcException {
@@ -138,6 +176,7 @@ final class RpcLock implements AutoCloseable {
         request.cancel(false);
         var unused = outcome.thenAcceptAsync(
                 grant -> grant.ifPresent(Grant::close),
-                CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS, Runnable::run));
+                CompletableFuture.delayedExecutor(
+                        Math.max(nanos, spreadUntil - System.nanoTime()), TimeUnit.NANOSECONDS, Runnable::run));
     }
 }

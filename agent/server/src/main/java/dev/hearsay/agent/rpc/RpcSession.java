@@ -2,7 +2,6 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
 import java.io.EOFException;
 import java.io.IOException;
@@ -174,8 +173,8 @@ final class RpcSession {
 
     private void lock(RpcCommand command, long seq, RpcMap body) throws RpcException, IOException {
         if (command == RpcCommand.LOCK_ACQUIRE && lock == null) {
-            lock = RpcLock.acquire(Leases.of(context.cluster()), body);
-            socket.setSoTimeout(RpcLock.SILENCE_MILLIS);
+            lock = RpcLock.acquire(context.cluster(), body);
+            socket.setSoTimeout(lock.silenceMillis());
             reply(seq, "", null);
         } else if (command == RpcCommand.LOCK_ACQUIRE || lock == null) {
             throw new RpcException("A connection has one lock at a time, which begins with lock-acquire");

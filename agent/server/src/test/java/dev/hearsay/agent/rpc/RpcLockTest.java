@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
 import dev.hearsay.net.Await;
 import java.time.Duration;
 import java.util.Map;
@@ -32,7 +31,7 @@ class RpcLockTest {
     }
 
     private RpcLock acquire(boolean claim) throws RpcException {
-        return RpcLock.acquire(Leases.of(cluster), new RpcMap(Map.of("Name", "job".getBytes(UTF_8), "Claim", claim)));
+        return RpcLock.acquire(cluster, new RpcMap(Map.of("Name", "job".getBytes(UTF_8), "Claim", claim)));
     }
 
     @Test
