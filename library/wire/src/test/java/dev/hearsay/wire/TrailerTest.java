@@ -118,6 +118,16 @@ class TrailerTest {
                 refusal.getMessage());
     }
 
+    @Test
+    void votersOfAGroupAreHiddenFromOtherGroups() {
+        Bytes meta = Trailer.announceGroupVoters(bytes(WEB + FRAMES), -2, -3);
+        assertEquals(bytes(WEB + FRAMES + "48530508fffffffefffffffd"), meta);
+        assertEquals(new Trailer(ALL, 0), Trailer.decode(meta));
+        assertEquals(-3, Trailer.groupVoters(meta, -2));
+        assertEquals(0, Trailer.groupVoters(meta, 2));
+        assertEquals(0, Trailer.voters(meta));
+    }
+
     @Property(tries = 500)
     void known_records_survive_among_any_others(
             @ForAll("tags") Map<String, String> tags, @ForAll("others") List<byte[]> before, @ForAll byte[] junk) {
@@ -166,7 +176,7 @@ class TrailerTest {
     /** Records of later versions. */
     @Provide
     Arbitrary<List<byte[]>> others() {
-        Arbitrary<Integer> versions = Arbitraries.integers().between(5, 255);
+        Arbitrary<Integer> versions = Arbitraries.integers().between(6, 255);
         Arbitrary<byte[]> bodies = Arbitraries.bytes().array(byte[].class).ofMaxSize(30);
         return Combinators.combine(versions, bodies)
                 .as((version, body) -> {

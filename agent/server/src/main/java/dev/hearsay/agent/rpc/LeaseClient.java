@@ -31,6 +31,11 @@ public final class LeaseClient {
     }
 
     /** Asks for a name. Follow it with {@link #poll}, at least every five seconds. */
+    public void acquire(String name, boolean claim, boolean once) throws IOException, RpcException {
+        acquire(name, claim, once, 0, 0);
+    }
+
+    /** Asks for a name with a term and a cooldown. Zero stands for the default term, and for no cooldown. */
     public void acquire(String name, boolean claim, boolean once, long termNanos, long atLeastNanos)
             throws IOException, RpcException {
         agent.call(
