@@ -41,6 +41,7 @@ final class ListPrinter {
 
     /** Adds a row to the table. */
     void row(String... cells) {
+        begun = true;
         rows.add(List.of(cells));
         rowChars += ROW_CHARS;
         for (String cell : cells) {
@@ -49,6 +50,10 @@ final class ListPrinter {
         if (rowChars >= BLOCK_CHARS) {
             printRows();
         }
+    }
+
+    boolean isEmpty() {
+        return !begun;
     }
 
     /** Prints the rest. */

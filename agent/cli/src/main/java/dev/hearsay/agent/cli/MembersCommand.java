@@ -86,22 +86,24 @@ final class MembersCommand extends FormattedCommand {
 
     @Override
     int run(RpcClient agent) throws IOException, RpcException {
-        List<RpcMember> members = json || detailedFlag
-                ? agent.members(nameFlag, statusFlag, tagFilter)
-                : agent.briefMembers(nameFlag, statusFlag, tagFilter);
-        out.println(json ? GoJson.show(jsonOf(members)) : Columns.align(rows(members)));
+        ListPrinter list = new ListPrinter(out, json, Map.of("members", List.of()));
+        agent.eachMember(nameFlag, statusFlag, tagFilter, !json && !detailedFlag, member -> {
+            if (json) {
+                list.element(jsonOf(member));
+            } else {
+                list.row(row(member).toArray(new String[0]));
+            }
+        });
+        if (list.isEmpty()) {
+            // Serf prints null, not an empty list; scripts know it.
+            out.println(json ? GoJson.show(object("members", GoJson.NULL)) : "");
+        } else {
+            list.finish();
+        }
         if (!agent.joining().isEmpty()) {
             err.println("Warning: the list may be incomplete: " + agent.joining());
         }
         return 0;
-    }
-
-    private List<List<String>> rows(List<RpcMember> members) {
-        List<List<String>> rows = new ArrayList<>();
-        for (RpcMember m : members) {
-            rows.add(row(m));
-        }
-        return rows;
     }
 
     private List<String> row(RpcMember m) {
@@ -129,27 +131,22 @@ final class MembersCommand extends FormattedCommand {
         return text.toString();
     }
 
-    private Map<String, Object> jsonOf(List<RpcMember> members) {
-        List<Object> list = new ArrayList<>();
-        for (RpcMember m : members) {
-            Map<String, Object> each = new LinkedHashMap<>();
-            each.put("name", m.name());
-            each.put("addr", m.address());
-            each.put("port", m.port());
-            each.put("tags", m.tags());
-            each.put("status", m.status());
-            each.put("protocol", object("max", m.delegateMax(), "min", m.delegateMin(), "version", m.delegate()));
-            if (detailedFlag) {
-                // Serf's JSON is the same with and without -detailed. Ours has more fields with it.
-                each.put("capabilities", m.capabilities());
-                if (m.restarting()) {
-                    each.put("restarting", true);
-                }
-                m.phi().ifPresent(phi -> each.put("phi", new BigDecimal(shown(phi))));
+    private Map<String, Object> jsonOf(RpcMember m) {
+        Map<String, Object> each = new LinkedHashMap<>();
+        each.put("name", m.name());
+        each.put("addr", m.address());
+        each.put("port", m.port());
+        each.put("tags", m.tags());
+        each.put("status", m.status());
+        each.put("protocol", object("max", m.delegateMax(), "min", m.delegateMin(), "version", m.delegate()));
+        if (detailedFlag) {
+            // Serf's JSON is the same with and without -detailed. Ours has more fields with it.
+            each.put("capabilities", m.capabilities());
+            if (m.restarting()) {
+                each.put("restarting", true);
             }
-            list.add(each);
+            m.phi().ifPresent(phi -> each.put("phi", new BigDecimal(shown(phi))));
         }
-        // Serf prints null, not an empty list; scripts know it.
-        return object("members", list.isEmpty() ? GoJson.NULL : list);
+        return each;
     }
 }

@@ -12,14 +12,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Prints the instances that an agent has sent, as text or JSON. */
 final class ServicePrinter {
-    private static final List<String> STATUSES = List.of("passing", "warning", "critical");
 
     private final PrintStream out;
     private final boolean json;
@@ -27,52 +23,6 @@ final class ServicePrinter {
     ServicePrinter(PrintStream out, boolean json) {
         this.out = out;
         this.json = json;
-    }
-
-    /** Prints a line for each service: its instances by status, and their tags. */
-    void summary(List<RpcMap> instances) {
-        Map<String, List<RpcMap>> byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        instances.forEach(instance -> byName.computeIfAbsent(instance.text("Name"), name -> new ArrayList<>())
-                .add(instance));
-        List<Object> services = new ArrayList<>();
-        List<List<String>> rows = new ArrayList<>();
-        byName.forEach((name, all) -> {
-            Map<String, Object> service = new LinkedHashMap<>(Map.of("name", name));
-            List<String> counts = new ArrayList<>();
-            for (String status : STATUSES) {
-                long count = all.stream()
-                        .filter(instance -> instance.text("Status").equals(status))
-                        .count();
-                service.put(status, count);
-                if (count > 0) {
-                    counts.add(count + " " + status);
-                }
-            }
-            Set<String> tags = new TreeSet<>();
-            all.forEach(instance -> tags.addAll(instance.texts("Tags")));
-            service.put("tags", tags);
-            services.add(service);
-            rows.add(cells(name, String.join(", ", counts), String.join(",", tags)));
-        });
-        if (json) {
-            out.println(GoJson.show(Map.of("services", services)));
-        } else {
-            lines(rows).forEach(out::println);
-        }
-    }
-
-    /** Prints a line for each instance, and below it one for each check that does not pass. */
-    void instances(List<RpcMap> instances) {
-        if (json) {
-            out.println(GoJson.show(Map.of(
-                    "instances", instances.stream().map(ServicePrinter::json).toList())));
-            return;
-        }
-        List<String> lines = lines(instances.stream().map(ServicePrinter::row).toList());
-        for (int i = 0; i < lines.size(); i++) {
-            out.println(lines.get(i));
-            reasons(instances.get(i)).forEach(reason -> out.println("    " + reason));
-        }
     }
 
     /** Prints one line of a watch. */
@@ -93,7 +43,7 @@ final class ServicePrinter {
         out.println(String.join("  ", line));
     }
 
-    private static List<String> row(RpcMap instance) {
+    static List<String> row(RpcMap instance) {
         HostPort address = new HostPort(instance.text("Address"), (int) instance.number("Port"));
         return cells(
                 instance.text("Member"),
@@ -103,7 +53,7 @@ final class ServicePrinter {
                 String.join(",", instance.texts("Tags")));
     }
 
-    private static List<String> reasons(RpcMap instance) {
+    static List<String> reasons(RpcMap instance) {
         return instance.maps("Checks").stream()
                 .filter(check -> !check.text("Status").equals("passing"))
                 .map(ServicePrinter::reason)
@@ -117,7 +67,7 @@ final class ServicePrinter {
         return ValueText.cell(why.isEmpty() ? what : what + ": " + why);
     }
 
-    private static Map<String, Object> json(RpcMap instance) {
+    static Map<String, Object> json(RpcMap instance) {
         Map<String, Object> fields = texts(instance, "Name", "ID", "Member", "Status", "Address");
         fields.put("port", instance.number("Port"));
         fields.put("weight", instance.number("Weight"));
@@ -139,11 +89,7 @@ final class ServicePrinter {
         return fields;
     }
 
-    private static List<String> cells(String... texts) {
+    static List<String> cells(String... texts) {
         return Stream.of(texts).map(ValueText::cell).toList();
-    }
-
-    private static List<String> lines(List<List<String>> rows) {
-        return Columns.align(rows).lines().map(String::stripTrailing).toList();
     }
 }

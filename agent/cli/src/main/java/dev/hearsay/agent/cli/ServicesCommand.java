@@ -2,7 +2,6 @@ package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
-import dev.hearsay.agent.rpc.RpcMap;
 import dev.hearsay.agent.rpc.ServiceClient;
 import dev.hearsay.agent.service.CheckDefinition;
 import dev.hearsay.agent.service.ConfiguredServices;
@@ -17,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -286,20 +286,19 @@ final class ServicesCommand extends SharedCommand {
     }
 
     private int list(ServiceClient services) throws IOException, RpcException {
-        List<RpcMap> all = services.instances(arg(0));
-        List<RpcMap> shown = all.stream()
-                .filter(instance -> !passingFlag || instance.text("Status").equals("passing"))
-                .filter(instance -> tagFlag.stream()
-                        .allMatch(tag -> instance.texts("Tags").stream().anyMatch(tag::equalsIgnoreCase)))
-                .toList();
-        ServicePrinter printer = new ServicePrinter(out, json);
-        if (arg(0).isEmpty()) {
-            printer.summary(shown);
-            return 0;
-        }
-        printer.instances(shown);
-        return shown.isEmpty()
-                ? missing("There is no " + (all.isEmpty() ? "" : "such instance of ") + "service '"
+        ServiceListPrinter printer = new ServiceListPrinter(out, json, arg(0).isEmpty());
+        AtomicBoolean exists = new AtomicBoolean();
+        services.eachInstance(arg(0), instance -> {
+            exists.set(true);
+            if ((!passingFlag || instance.text("Status").equals("passing"))
+                    && tagFlag.stream()
+                            .allMatch(tag -> instance.texts("Tags").stream().anyMatch(tag::equalsIgnoreCase))) {
+                printer.add(instance);
+            }
+        });
+        printer.finish();
+        return printer.isEmpty() && !arg(0).isEmpty()
+                ? missing("There is no " + (exists.get() ? "such instance of " : "") + "service '"
                         + ValueText.cell(arg(0)) + "'")
                 : 0;
     }

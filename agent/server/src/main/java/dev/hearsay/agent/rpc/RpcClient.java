@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,26 +90,32 @@ public final class RpcClient implements AutoCloseable {
      */
     public List<RpcMember> members(String name, String status, Map<String, String> tags)
             throws IOException, RpcException {
-        return members(map("Name", name, "Status", status, "Tags", tags));
+        List<RpcMember> all = new ArrayList<>();
+        eachMember(name, status, tags, false, all::add);
+        return all;
     }
 
     /**
-     * Works like {@link #members}, but only name, address, status and tags are certain to be set. Serf's agents skip
-     * the unknown key and send everything.
+     * Hands out the {@link #members} as they arrive.
+     *
+     * @param brief whether only name, address, status and tags are needed. Serf's agents send everything anyway
      */
-    public List<RpcMember> briefMembers(String name, String status, Map<String, String> tags)
+    public void eachMember(
+            String name, String status, Map<String, String> tags, boolean brief, Consumer<RpcMember> each)
             throws IOException, RpcException {
-        return members(map("Brief", true, "Name", name, "Status", status, "Tags", tags));
+        Map<String, @Nullable Object> request = brief
+                ? map("Brief", true, "Name", name, "Status", status, "Tags", tags)
+                : map("Name", name, "Status", status, "Tags", tags);
+        joining = list(RpcCommand.MEMBERS_FILTERED, request, member -> each.accept(RpcMember.read(member)))
+                .text("Joining");
     }
 
-    private List<RpcMember> members(Map<String, @Nullable Object> request) throws IOException, RpcException {
-        RpcMap body = call(RpcCommand.MEMBERS_FILTERED, request);
-        joining = body.text("Joining");
-        List<RpcMember> members = new ArrayList<>();
-        for (RpcMap each : body.maps("Members")) {
-            members.add(RpcMember.read(each));
-        }
-        return members;
+    /** Sends a request, hands out the elements of the reply's list as they arrive, and returns its other fields. */
+    RpcMap list(RpcCommand command, Map<String, @Nullable Object> body, Consumer<RpcMap> each)
+            throws IOException, RpcException {
+        refuseError(answer(send(command, body)));
+        RpcMap rest = decoder.nextStreamed(each);
+        return rest == null ? required() : rest;
     }
 
     /** Returns why the last list of members may have been incomplete; empty if the agent had joined. */

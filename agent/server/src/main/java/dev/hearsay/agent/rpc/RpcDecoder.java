@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.msgpack.core.MessageFormat;
 import org.msgpack.core.MessagePack;
@@ -28,6 +29,9 @@ final class RpcDecoder {
     private final Metered in;
     private final long usualMaxBytes;
     private final MessageUnpacker unpacker;
+    /** Takes the elements of the outermost lists, during {@link #nextStreamed}. */
+    private @Nullable Consumer<RpcMap> elements;
+
     private final byte[] keyBytes = new byte[32];
     private final @Nullable String[] recentKeys = new String[251];
 
@@ -65,6 +69,16 @@ final class RpcDecoder {
         }
     }
 
+    /** Reads the next map, but hands out the maps in its lists as they arrive. The bound applies to each of those. */
+    @Nullable RpcMap nextStreamed(Consumer<RpcMap> each) throws IOException {
+        elements = each;
+        try {
+            return next();
+        } finally {
+            elements = null;
+        }
+    }
+
     private @Nullable Object value(int depth) throws IOException {
         if (depth == 0) {
             throw new MalformedException("nested deeper than " + MAX_DEPTH);
@@ -92,7 +106,13 @@ final class RpcDecoder {
     private List<@Nullable Object> list(int size, int depth) throws IOException {
         List<@Nullable Object> list = new ArrayList<>(Math.min(size, 64));
         for (int i = 0; i < size; i++) {
-            list.add(value(depth - 1));
+            Object element = value(depth - 1);
+            if (elements != null && depth == MAX_DEPTH - 1 && element instanceof RpcMap map) {
+                elements.accept(map);
+                in.allow(unpacker.getTotalReadBytes(), usualMaxBytes);
+            } else {
+                list.add(element);
+            }
         }
         return list;
     }

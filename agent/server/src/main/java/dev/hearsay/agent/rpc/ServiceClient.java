@@ -8,6 +8,7 @@ import dev.hearsay.api.service.Registration;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks a running agent about services, over its {@link RpcClient}, whose rules hold. {@code RpcServices} has the fields. */
@@ -24,6 +25,11 @@ public final class ServiceClient {
     /** Returns the instances of a service, or of all if the name is empty. Critical ones are included. */
     public List<RpcMap> instances(String name) throws IOException, RpcException {
         return agent.call(RpcCommand.SERVICES_LIST, map("Name", name)).maps("Instances");
+    }
+
+    /** Hands out the same instances as they arrive, service by service. */
+    public void eachInstance(String name, Consumer<RpcMap> each) throws IOException, RpcException {
+        agent.list(RpcCommand.SERVICES_LIST, map("Name", name), each);
     }
 
     /** Asks for the same instances, and for their changes. Read them with {@link RpcClient#next}. */
