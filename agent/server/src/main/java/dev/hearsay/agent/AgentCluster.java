@@ -265,4 +265,9 @@ final class AgentCluster implements Cluster {
         }
         node.close();
     }
+
+    @Override
+    public CompletableFuture<Void> joined() {
+        return node.joined();
+    }
 }

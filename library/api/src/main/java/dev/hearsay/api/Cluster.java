@@ -62,6 +62,21 @@ public interface Cluster extends AutoCloseable {
      */
     List<ClusterMember> members();
 
+    /** Returns the {@link #members} that have neither failed nor left, this node included. Immutable. */
+    default List<ClusterMember> liveMembers() {
+        return members().stream().filter(member -> member.status().live()).toList();
+    }
+
+    /**
+     * Completes when this node has joined through its seeds and {@linkplain State#caughtUp() caught up} with the shared
+     * state. A node without other seeds is a cluster of one, and waits only for a {@link #join} that is under way. Use a
+     * timeout: the future stays pending while no seed answers. It fails with {@link IllegalStateException} when the node
+     * closes.
+     */
+    default CompletableFuture<Void> joined() {
+        return state().caughtUp();
+    }
+
     /** Returns the member with this name, if the node knows it. */
     default Optional<ClusterMember> member(String name) {
         requireNonNull(name, "name is null");

@@ -438,6 +438,11 @@ public final class SharedState {
         return tombstones.futureTombstones();
     }
 
+    /** Returns whether this node shares state with any live member. */
+    public boolean hasPartners() {
+        return config.enabled() && partners.count(1) > 0;
+    }
+
     /** Returns the random number that identifies this process as a writer. */
     public long replica() {
         return replica;

@@ -321,6 +321,11 @@ public final class NodeSharedState implements State, Feature {
         }
     }
 
+    /** Returns whether this node has caught up with another member, or has none to catch up with. */
+    public boolean hasCaughtUp() {
+        return firstSync.isDone() || !core.hasPartners();
+    }
+
     // ---- on any thread
 
     /** Returns the pool's time, in milliseconds since 1970. */
