@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,11 @@ class BoardUnderFaultsTest {
     @Test
     void splitsAndPausesLoseNeitherATaskNorOneOfTwoResults() {
         List<Crew> crews = run(true, false, 16);
-        assertTrue(crews.size() == 1 || crews.stream().anyMatch(crew -> crew.doubled > 0), "no split doubled a task");
+        // About one seed in fifteen doubles a task, so further seeds run until one has.
+        Stream<Crew> further = LongStream.rangeClosed(crews.size() + 1L, 150).mapToObj(seed -> run(seed, true, false));
+        assertTrue(
+                crews.size() == 1 || Stream.concat(crews.stream(), further).anyMatch(crew -> crew.doubled > 0),
+                "no split doubled a task");
     }
 
     @Test
@@ -40,11 +45,13 @@ class BoardUnderFaultsTest {
         Long only = Long.getLong("hearsay.seed");
         int count = Math.max(4, Integer.getInteger("hearsay.seeds", 80) / fewer);
         return (only == null ? LongStream.rangeClosed(1, count) : LongStream.of(only))
-                .mapToObj(seed -> {
-                    Crew crew = new Crew(seed, splits, replans);
-                    crew.run();
-                    return crew;
-                })
+                .mapToObj(seed -> run(seed, splits, replans))
                 .toList();
+    }
+
+    private static Crew run(long seed, boolean splits, boolean replans) {
+        Crew crew = new Crew(seed, splits, replans);
+        crew.run();
+        return crew;
     }
 }

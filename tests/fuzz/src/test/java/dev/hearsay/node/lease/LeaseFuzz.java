@@ -12,7 +12,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LeaseFuzz {
     static Stream<byte[]> messages() {
         return Stream.of(
-                        new LeaseMessage.Propose(false, 7, "job", 1, 2, 3),
+                        new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, Voter.TERM),
+                        new LeaseMessage.Propose(false, 7, "job", 1, 2, 3, 6 * Voter.TERM),
                         new LeaseMessage.Sync(true, List.of(new LeaseMessage.Held(1, 2, 3, List.of("a/", "b")))))
                 .map(LeaseCodec::encode);
     }
