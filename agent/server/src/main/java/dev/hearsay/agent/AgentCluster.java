@@ -265,9 +265,4 @@ final class AgentCluster implements Cluster {
         }
         node.close();
     }
-
-    @Override
-    public CompletableFuture<Void> joined() {
-        return node.joined();
-    }
 }

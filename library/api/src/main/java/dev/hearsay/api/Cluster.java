@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Beyond membership, events and queries, it offers {@linkplain #state shared state}, {@linkplain #services services},
  * {@linkplain #request requests} and {@linkplain #topic topics}. Other capabilities have an {@code of(cluster)} of their
  * own: {@link dev.hearsay.api.lease.Leases} for locks and leaders, {@link dev.hearsay.api.lease.Cooldowns} for jobs that
- * must not repeat, {@link Partitions} for sharding, and {@link Conditions} for what is wrong with the node.
+ * must not repeat, {@link Partitions} for sharding, {@link Pool} for the live members and the end of the join, and
+ * {@link Conditions} for what is wrong with the node.
  *
  * <p>Any thread may call any method, also inside a {@link Listener}. Only {@link #close()} blocks. Reads come from an
  * immutable snapshot, which the node publishes after each change.
@@ -61,21 +62,6 @@ public interface Cluster extends AutoCloseable {
      * Returns all members that this node knows, ordered by name: itself, live, failed and departed ones. Immutable.
      */
     List<ClusterMember> members();
-
-    /** Returns the {@link #members} that have neither failed nor left, this node included. Immutable. */
-    default List<ClusterMember> liveMembers() {
-        return members().stream().filter(member -> member.status().live()).toList();
-    }
-
-    /**
-     * Completes when this node has joined through its seeds and {@linkplain State#caughtUp() caught up} with the shared
-     * state. A node without other seeds is a cluster of one, and waits only for a {@link #join} that is under way. Use a
-     * timeout: the future stays pending while no seed answers. It fails with {@link IllegalStateException} when the node
-     * closes.
-     */
-    default CompletableFuture<Void> joined() {
-        return state().caughtUp();
-    }
 
     /** Returns the member with this name, if the node knows it. */
     default Optional<ClusterMember> member(String name) {

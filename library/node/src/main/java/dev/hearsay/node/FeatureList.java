@@ -45,6 +45,7 @@ final class FeatureList {
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        all.add(NodePool.class, NodePool::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, version))
                 .answers(NodeConditions::answer);
         all.get(NodeConditions.class);

@@ -212,11 +212,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     @Override
-    public CompletableFuture<Void> joined() {
-        return joins.joined(() -> setup.bare() || state.hasCaughtUp());
-    }
-
-    @Override
     public Subscription listen(Listener listener) {
         return ListenerEvent.subscribe(
                 requireNonNull(listener, "listener is null"), listeners, callbacks, listenerDropped, driver);

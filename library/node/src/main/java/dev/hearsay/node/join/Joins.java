@@ -7,20 +7,16 @@ import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.NodeSetup;
-import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.Collection;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A node's joins: single ones ({@link JoinRun}), and the standing search ({@link RetryJoin}). Any thread. */
 public final class Joins {
-    private static final long CHECK_NANOS = 20_000_000;
-
     private final NodeSetup setup;
     private final NodeLoop loop;
     private final Promises promises;
@@ -73,24 +69,6 @@ public final class Joins {
     /** See {@link dev.hearsay.api.Cluster#seeds}. */
     public void seeds(Seeds seeds) {
         loop.command(search.begin(requireNonNull(seeds, "seeds is null")));
-    }
-
-    /** Completes when no join is under way, the node is not cut off, and it has the state. That test runs on the loop. */
-    public CompletableFuture<Void> joined(BooleanSupplier hasState) {
-        CompletableFuture<Void> result = promises.make();
-        loop.command(() -> completeWhenJoined(result, hasState));
-        return result;
-    }
-
-    private void completeWhenJoined(CompletableFuture<Void> result, BooleanSupplier hasState) {
-        if (result.isDone() || loop.stopped()) {
-            return;
-        }
-        if (!underWay() && !loop.conditions().has(ConditionKind.CUT_OFF) && hasState.getAsBoolean()) {
-            promises.complete(result, null);
-        } else {
-            loop.schedule(() -> completeWhenJoined(result, hasState), CHECK_NANOS);
-        }
     }
 
     /** Returns whether the node may not have met the cluster yet. */

@@ -1,0 +1,28 @@
+package dev.hearsay.api;
+
+import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** The members that a node works with, and whether it has met them yet. Any thread may call any method; none blocks. */
+public interface Pool {
+    /**
+     * Returns the pool of a node.
+     *
+     * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     */
+    static Pool of(Cluster cluster) {
+        return requireNonNull(cluster, "cluster is null").feature(Pool.class);
+    }
+
+    /** Returns the {@linkplain Cluster#members members} that have neither failed nor left, this node included. Immutable. */
+    List<ClusterMember> liveMembers();
+
+    /**
+     * Completes when this node has joined through its seeds and {@linkplain State#caughtUp() caught up} with the shared
+     * state. A node without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
+     * the future stays pending while no seed answers. It fails with {@link IllegalStateException} when the node closes.
+     */
+    CompletableFuture<Void> joined();
+}

@@ -1,0 +1,50 @@
+package dev.hearsay.node;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Pool;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.state.NodeSharedState;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/** Answers for {@link Pool} from a node's members, joins and shared state. */
+final class NodePool implements Pool, Feature {
+    private static final long CHECK_NANOS = 20_000_000;
+
+    private final FeatureContext context;
+
+    NodePool(FeatureContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public List<ClusterMember> liveMembers() {
+        return context.members().all().stream()
+                .filter(member -> member.status().live())
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<Void> joined() {
+        CompletableFuture<Void> result = context.promises().make();
+        context.loop().command(() -> completeWhenJoined(result));
+        return result;
+    }
+
+    private void completeWhenJoined(CompletableFuture<Void> result) {
+        NodeLoop loop = context.loop();
+        if (result.isDone() || loop.stopped()) {
+            return;
+        }
+        if (!context.joining()
+                && !loop.conditions().has(ConditionKind.CUT_OFF)
+                && context.feature(NodeSharedState.class).hasCaughtUp()) {
+            context.promises().complete(result, null);
+        } else {
+            loop.schedule(() -> completeWhenJoined(result), CHECK_NANOS);
+        }
+    }
+}
