@@ -1,5 +1,6 @@
 package dev.hearsay;
 
+import java.security.SecureRandom;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Admission;
@@ -502,7 +503,8 @@ public final class Hearsay {
             NodeSettings node = settings(Versions.SERF);
             node.meta = Trailer.announceDatacenter(
                     node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state))), node.datacenter);
-            return begin(NetCluster.start(node));
+node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
+return begin(NetCluster.start(node));
         }
 
         /**

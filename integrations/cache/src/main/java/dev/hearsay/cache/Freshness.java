@@ -98,7 +98,6 @@ final class Freshness {
         long now = group.ticker().read();
         Optional<ClusterMember> listed = group.cluster().member(member);
         ClusterMember.Status status = listed.map(ClusterMember::status).orElse(ClusterMember.Status.FAILED);
-        long incarnation = listed.isPresent() ? listed.get().incarnation() : Peer.UNLISTED;
         Peer peer = fact == null
                 ? peers.get(member)
                 : peers.computeIfAbsent(member, name -> new Peer(group, now, status.live()));
@@ -108,14 +107,14 @@ final class Freshness {
         // An unreadable heartbeat counts as silence.
         Heartbeat heartbeat = fact == null ? null : Heartbeat.decode(fact);
         if (heartbeat != null) {
-            peer.receive(heartbeat, incarnation, status.live(), now, caches);
+            peer.receive(heartbeat, listed.orElse(null), status.live(), now, caches);
         }
         boolean restarted = status.live() && fact == null;
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
         boolean overdue = !status.live() && now - peer.confirmedNanos() >= patience;
         if (status == ClusterMember.Status.LEFT) {
-            peer.onLeft(incarnation, caches);
+            peer.onLeft(listed.orElseThrow(), caches);
         } else if (restarted) {
             peer.onRestart(caches);
         } else if (overdue) {

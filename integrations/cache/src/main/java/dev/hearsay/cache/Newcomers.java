@@ -50,15 +50,15 @@ final class Newcomers {
         return member.status() == ClusterMember.Status.FAILED
                 && (before == null
                         || before.member().status() != ClusterMember.Status.FAILED
-                        || before.member().incarnation() != member.incarnation());
+                        || before.member().incarnation() != member.incarnation() );
     }
 
-    /** A process that restarts quickly never fails. Only its incarnation shows the restart. */
+    /** A process that restarts quickly never fails. */
     private static boolean replacedUnheard(@Nullable Seen before, ClusterMember member) {
         return before != null
                 && before.unheard()
                 && before.member().status().live()
                 && member.status().live()
-                && before.member().incarnation() != member.incarnation();
+                && !member.isSameProcess(before.member());
     }
 }

@@ -1,11 +1,10 @@
 package dev.hearsay.cache;
 
+import dev.hearsay.api.ClusterMember;
 import org.jspecify.annotations.Nullable;
 
 /** What this instance knows of another one in its group. Not thread-safe. */
 final class Peer {
-    /** Stands for the incarnation of a member that this node does not list. */
-    static final long UNLISTED = -1;
 
     /** Two monotonic clocks may drift apart by one part in this many. */
     private static final int DRIFT = 1000;
@@ -18,8 +17,8 @@ final class Peer {
     private boolean open;
     /** Whether the process that sent the last heartbeat has left. */
     private boolean left;
-    /** The member's incarnation at its last heartbeat or leave. */
-    private long knownIncarnation = UNLISTED;
+/** The member at its last heartbeat or leave; null if this node did not list it. */
+private @Nullable ClusterMember known;
     /** Since when all heartbeats have arrived late. */
     private @Nullable Long lateSince;
 
@@ -53,12 +52,12 @@ final class Peer {
     }
 
     /**
-     * Notes that the peer's process has left, and sends nothing more. An incarnation that was never heard may be another
-     * process, which came and went between two looks while the old heartbeat outranked its own.
+     * Notes that the peer's process has left, and sends nothing more. One that was never heard may have
+     * come and gone between two looks while the old heartbeat outranked its own.
      */
-    void onLeft(long incarnation, LocalCaches caches) {
-        open |= incarnation != knownIncarnation;
-        knownIncarnation = incarnation;
+    void onLeft(ClusterMember member, LocalCaches caches) {
+        open |= known == null || !member.isSameProcess(known);
+        known = member;
         left = true;
         giveUp(caches);
     }
@@ -83,7 +82,7 @@ final class Peer {
     }
 
     /** Applies what is new in a heartbeat. */
-    void receive(Heartbeat next, long incarnation, boolean live, long now, LocalCaches caches) {
+    void receive(Heartbeat next, @Nullable ClusterMember member, boolean live, long now, LocalCaches caches) {
         Heartbeat previous = last;
         if (next.equals(previous) || (previous != null && next.precedes(previous))) {
             return;
@@ -114,7 +113,7 @@ final class Peer {
         awaited = !ended && (awaited || previous != null);
         open = !ended;
         left = false;
-        knownIncarnation = incarnation;
+        known = member;
         last = next;
     }
 

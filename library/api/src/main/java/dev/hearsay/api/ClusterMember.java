@@ -1,5 +1,7 @@
 package dev.hearsay.api;
 
+import dev.hearsay.wire.Trailer;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
@@ -50,6 +52,17 @@ public record ClusterMember(
             Set<Capability> capabilities) {
         this(name, address, tags, meta, status, incarnation, versions, capabilities, false, false);
     }
+
+    /**
+     * Returns whether both describe the same process: false after a restart, however quick, and true after a change of
+     * tags or a false verdict. Serf, releases before 0.4 and members whose tags leave no room announce no process id.
+     * For them the result is false whenever the {@link #incarnation} differs.
+     */
+    public boolean isSameProcess(ClusterMember other) {
+        return name.equals(other.name) && process().isSame(other.process());
+    }
+
+    private ProcessId process() { return new ProcessId(Trailer.process(meta), incarnation); }
 
     /**
      * Returns the same as texts, numbers, booleans, lists and maps, which every JSON library can write:

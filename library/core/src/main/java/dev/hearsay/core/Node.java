@@ -1,5 +1,6 @@
 package dev.hearsay.core;
 
+import dev.hearsay.core.sync.Reconnects;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.coordinate.Coordinates;
 import dev.hearsay.core.detector.FailureDetector;
@@ -66,7 +67,8 @@ public final class Node {
     final Heartbeats heartbeats;
     final Guards guards;
     final AntiEntropy antiEntropy;
-    final Reaper reaper;
+    final Reconnects reconnects;
+final Reaper reaper;
     final Departure departure;
     final UserMessages userMessages;
     final UserEvents userEvents;
@@ -136,7 +138,8 @@ public final class Node {
         replies = new Replies(asking, membership, delegate, heard, queries, answers, dissemination);
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above);
-        reaper = new Reaper(context, membership);
+        reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
+reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
         streams = new StreamRouter(this, router);

@@ -131,6 +131,12 @@ public sealed interface Timer {
         }
     }
 
+    /** Time to ping some failed members. */
+    record ReconnectPing() implements Chore {
+        @Override
+        public void fire(Handler to, long now, Outbox out) { to.onReconnectPing(now, out); }
+    }
+
     /** Time to forget members that have been gone long enough. */
     record ReapTick() implements Chore {
         @Override
@@ -221,7 +227,9 @@ public sealed interface Timer {
 
         void onReconnectTick(long now, Outbox out);
 
-        void onReapTick(long now, Outbox out);
+        void onReconnectPing(long now, Outbox out);
+
+void onReapTick(long now, Outbox out);
 
         void onLeaveTimeout(LeaveTimeout timer, long now, Outbox out);
 

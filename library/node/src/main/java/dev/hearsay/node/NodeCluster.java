@@ -232,7 +232,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                 Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
                 removed.forEach(tags::remove);
                 tags.putAll(added);
-                node.updateMeta(setup.meta(tags), now, out);
+                node.updateMeta(setup.withProcess(setup.meta(tags), node), now, out);
             });
             if (changed) {
                 driver.publish();
@@ -246,7 +246,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     protected final CompletableFuture<Void> updateMeta(Bytes meta) {
         CompletableFuture<Void> result = promise();
         command(() -> {
-            driver.turn((node, now, out) -> node.updateMeta(meta, now, out));
+            driver.turn((node, now, out) -> node.updateMeta(setup.withProcess(meta, node), now, out));
             driver.publish();
             complete(result, null);
         });

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads members' abilities from the {@link Trailer} in their metadata. Thread-safe. */
 public final class AnnouncedPeers implements Peers {
     private static final long NANOS_PER_SECOND = 1_000_000_000;
-    private static final int REMEMBERED = 64;
+    private static final int REMEMBERED = 256;
 
     private record Decoded(Bytes meta, Trailer trailer, String datacenter) {}
 
     /**
-     * A cache by the hash of the metadata. A node asks for each packet, and most members have equal metadata. A race
+     * A cache by the hash of the metadata. A node asks for each packet. A race
      * only costs a second decoding.
      */
     private final @Nullable Decoded[] remembered = new Decoded[REMEMBERED];
@@ -33,7 +33,10 @@ public final class AnnouncedPeers implements Peers {
         return decode(meta).datacenter;
     }
 
-    private Decoded decode(Bytes meta) {
+    @Override
+public int process(Bytes meta) { return Trailer.process(meta); }
+
+private Decoded decode(Bytes meta) {
         int place = meta.hashCode() & (REMEMBERED - 1);
         Decoded decoded = remembered[place];
         if (decoded == null || !decoded.meta.equals(meta)) {

@@ -1,5 +1,6 @@
 package dev.hearsay.api.partition;
 
+import java.util.function.BinaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
@@ -195,7 +196,23 @@ public interface Partitions extends AutoCloseable {
         default <T> Builder onRelease(Codec<T> codec, IntFunction<T> action) {
             requireNonNull(codec, "codec is null");
             requireNonNull(action, "action is null");
-            return onRelease(partition -> codec.encode(action.apply(partition)));
+            return onRelease(partition -> codec.encode(action.apply(partition))); }
+
+        /**
+         * Merges two states of one partition, as after a split, and turns the handover on. Without it the older state
+         * survives, and the other is discarded with a warning. Both holders release the partition. The owner then calls
+         * {@code merge(ours, theirs)} on the executor of {@link #onAcquire}, which gets the result.
+         *
+         * @param merge gets the older state first, and never an empty one. The two may share a past, so prefer a union
+         *     to a sum. If it throws or returns null, the older state survives
+         */
+        default Builder onConflict(BinaryOperator<byte[]> merge) { throw new UnsupportedOperationException("this builder cannot merge states"); }
+
+        /** Like {@link #onConflict(BinaryOperator)}, with decoded states. */
+        default <T> Builder onConflict(Codec<T> codec, BinaryOperator<T> merge) {
+            requireNonNull(codec, "codec is null");
+            requireNonNull(merge, "merge is null");
+            return onConflict((ours, theirs) -> codec.encode(merge.apply(codec.decode(ours), codec.decode(theirs))));
         }
 
         /**

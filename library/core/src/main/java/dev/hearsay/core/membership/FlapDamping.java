@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Late in its hold a member is probed as often as any other, so one that goes on flapping stays out. The penalty
  * outlasts the hold: a member that relapses is damped at once.
  *
- * <p>A restart costs nothing, and ends the hold. A new process is recognized by an incarnation that is far ahead
- * ({@link Incarnation#RESTARTED_AHEAD}), or by its join intent. Serf's agents show only the latter, as they continue
+ * <p>A restart costs nothing, and ends the hold. A new process is recognized by its {@link ProcessId}, or,
+ * if it announces none, by its join intent. Serf's agents show only the latter, as they continue
  * from the incarnation that the cluster remembers.
  *
  * <p>Flaps that only one accuser has caused do not count, so a bad accuser cannot get anybody damped. Nobody is damped
@@ -176,9 +176,9 @@ final class FlapDamping {
     }
 
     /** Records a refutation. A lone accuser counts as wrong; several count as a flap of the member. */
-    void refuted(String member, long now) {
+    void refuted(String member, boolean restarted, long now) {
         Flapper flapper = flappers.get(member);
-        if (flapper == null || flapper.begins(false)) {
+        if (flapper == null || flapper.begins(restarted)) {
             return;
         }
         if (flapper.suspicion.size() > 1) {
@@ -197,11 +197,10 @@ final class FlapDamping {
         flapper.suspicion.clear();
     }
 
-    /** Records that a member which had failed or left is back under that incarnation. */
-    void returned(Member gone, long incarnation, long now) {
-        String member = gone.name();
+    /** Records that a member which had failed or left is back. */
+    void returned(String member, boolean restarted, long now) {
         Flapper flapper = flappers.get(member);
-        if (flapper == null || flapper.begins(restarted(gone, incarnation))) {
+        if (flapper == null || flapper.begins(restarted)) {
             return;
         }
         flapper.flapped(now);
@@ -211,9 +210,6 @@ final class FlapDamping {
         }
     }
 
-    private static boolean restarted(Member known, long incarnation) {
-        return known.claimed() == MemberState.LEFT || Incarnation.restarted(known.incarnation(), incarnation);
-    }
 
     /**
      * Handles a join intent, which shows that the member's return is a restart. The intent usually follows the return,
@@ -238,7 +234,7 @@ final class FlapDamping {
     }
 
     /** Decides whether a member that has announced a new incarnation is damped from here on. */
-    boolean judge(Member known, long incarnation, int live, long now) {
+    boolean judge(Member known, boolean restarted, int live, long now) {
         Flapper flapper = flappers.get(known.name());
         if (flapper != null && flapper.unjudged) {
             flapper.unjudged = false;
@@ -246,7 +242,7 @@ final class FlapDamping {
                 damped.add(known.name());
             }
         }
-        if (restarted(known, incarnation)) {
+        if (restarted) {
             damped.remove(known.name());
         }
         return damped.contains(known.name());

@@ -36,8 +36,4 @@ public final class Incarnation {
         return next > MAX ? next - MAX : next;
     }
 
-    /** Returns whether the step between the incarnations is large enough to show a restart. */
-    static boolean restarted(long before, long now) {
-        return (int) (now - before) >= RESTARTED_AHEAD;
-    }
 }

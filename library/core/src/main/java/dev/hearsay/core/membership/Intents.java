@@ -49,13 +49,19 @@ public final class Intents {
     /** The incarnation that means to leave, by member; only members in the table have an entry. */
     private final Map<String, Leaver> leavers = new HashMap<>();
 
-    private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+    /** What is known of the process behind earlier incarnations; only members with ids that have renewed have an entry. */
+private final Map<String, Start> starts = new HashMap<>();
+
+private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private final LamportClock clock;
 
     /** The protocol periods until the join intent is repeated; 0 if none is due. */
     private int repeatJoinIn;
 
-    /** An incarnation that means to leave, and whether the intent named it. */
+    /** A member's process as it was first seen, and whether it replaced another one then. */
+private record Start(ProcessId first, boolean replaced) {}
+
+/** An incarnation that means to leave, and whether the intent named it. */
     private record Leaver(long incarnation, boolean named) {}
 
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
@@ -263,8 +269,21 @@ public final class Intents {
         return leaver != null && leaver.named() && leaving(node, incarnation);
     }
 
-    /** Forgets a member. */
-    void forgotten(String node) {
+    /** Notes which process has announced a new incarnation. */
+void renewed(String node, ProcessId before, ProcessId process) {
+    if (!process.isAnnounced()) { starts.remove(node); }
+    else if (process.restartedSince(before)) { starts.put(node, new Start(process, true)); }
+    else { starts.putIfAbsent(node, new Start(before, false)); }
+}
+
+/** Returns whether the member has restarted since it had that incarnation, which is all that an intent names. */
+private boolean restartedSince(Member member, long incarnation) {
+    Start start = starts.getOrDefault(member.name(), new Start(ProcessId.of(member.claim(), node.peers()), false));
+    return start.replaced() ? Incarnation.newer(start.first().incarnation(), incarnation) : start.first().restartedSince(new ProcessId(0, incarnation));
+}
+
+/** Forgets a member. */
+void forgotten(String node) { starts.remove(node);
         statusTimes.remove(node);
         leavers.remove(node);
     }
@@ -297,7 +316,7 @@ public final class Intents {
         // An operator who removes a failed member may have missed its last refutations.
         boolean removal = bound.forced() && !member.claimed().live();
         if (removal
-                ? Incarnation.restarted(leaver, member.incarnation()) && !intent.prune()
+                ? restartedSince(member, leaver) && !intent.prune()
                 : Incarnation.newer(member.incarnation(), leaver)) {
             return true;
         }
@@ -327,7 +346,7 @@ public final class Intents {
             return keepWaiting(intent.node(), new Waiting(intent.time(), UNBOUND));
         }
         statusTimes.put(member.name(), intent.time());
-        membership.damping.joined(member);
+        if (!ProcessId.of(member.claim(), node.peers()).isAnnounced()) { membership.damping.joined(member); }
         if (isNamed(member.name(), member.incarnation())) {
             return true;
         }

@@ -224,8 +224,12 @@ public final class Membership {
             // A successor on another machine does not prove the verdict wrong.
             damping.joined(known);
         }
-        suspicions.refuted(known, news.incarnation(), now);
-        boolean damped = damping.judge(known, news.incarnation(), table.live(), now);
+        ProcessId before = ProcessId.of(known.claim(), node.peers());
+ProcessId process = ProcessId.of(claim(news), node.peers());
+boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
+intents.renewed(known.name(), before, process);
+suspicions.refuted(known, restarted, now);
+        boolean damped = damping.judge(known, restarted, table.live(), now);
         counters.add(Counter.MEMBERS_DAMPED, damped && !known.damped() ? 1 : 0);
         boolean leaving = intents.leaving(news.node(), news.incarnation());
         Member member = known.next(claim(news), leaving, damped, now);

@@ -40,4 +40,7 @@ public interface Peers {
     default String datacenter(Bytes meta) {
         return "";
     }
+
+/** Returns the {@linkplain ProcessId number of the process} with that metadata; 0 for none. */
+default int process(Bytes meta) { return 0; }
 }

@@ -389,12 +389,12 @@ public final class Suspicions {
      * Ends the suspicion of a member that has announced a new incarnation. It counts as a flap or as the accuser's
      * mistake.
      */
-    void refuted(Member known, long incarnation, long now) {
+    void refuted(Member known, boolean restarted, long now) {
         forgotten(known.name());
         if (!known.claimed().live()) {
-            damping.returned(known, incarnation, now);
+            damping.returned(known.name(), restarted, now);
         } else if (known.claimed() == MemberState.SUSPECT) {
-            damping.refuted(known.name(), now);
+            damping.refuted(known.name(), restarted, now);
         }
     }
 

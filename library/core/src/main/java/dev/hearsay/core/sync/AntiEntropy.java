@@ -168,7 +168,8 @@ public final class AntiEntropy {
 
     /**
      * Tries a random failed member, with the probability failed / live: all members together try about as often as there
-     * are failed ones, however large the cluster (Serf {@code reconnect}).
+     * are failed ones, however large the cluster (Serf {@code reconnect}). This finds those that the pings of
+     * {@link Reconnects} cannot reach.
      */
     public void onReconnectTick(Outbox out) {
         out.schedule(config.reconnectIntervalNanos(), new Timer.ReconnectTick());
@@ -176,9 +177,9 @@ public final class AntiEntropy {
         if (failed == 0 || membership.leaving() || random.below(Math.max(1, table.live())) >= failed) {
             return;
         }
-        Member chosen = table.at(table.live() + random.below(failed));
-        rejoin(NO_JOIN, chosen.address(), true, out);
-    }
+        reconnect(table.at(table.live() + random.below(failed)), out); }
+
+void reconnect(Member failed, Outbox out) { rejoin(NO_JOIN, failed.address(), true, out); }
 
     /**
      * Answers a push/pull with the local list, and then merges the remote one. An incompatible node gets an answer too,

@@ -1,5 +1,6 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.core.membership.ProcessId;
 import static dev.hearsay.node.lease.Time.MILLISECOND;
 import static dev.hearsay.node.lease.Time.SECOND;
 
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * be current.
  *
  * <p>Nothing is renewed. A member's votes end when it drops them or counts as failed. Whenever two members may have
- * missed something (a join, a broken link, a new incarnation), they exchange their own claims in full. That is also how
+ * missed something (a join, a broken link, a restart), they exchange their own claims in full. That is also how
  * the holders of a healed split meet, and the lower token gives way.
  */
 final class Claimant {
@@ -66,8 +67,8 @@ final class Claimant {
 
     /** What the member list says beyond who takes part. */
     interface Roster {
-        /** Returns a member's incarnation, which a restart changes even if nobody has seen it fail. */
-        long incarnation(String member);
+        /** Returns a member's process, which a restart changes even if nobody has seen it fail. */
+        ProcessId process(String member);
 
         /** Returns whether a join is under way. */
         boolean joining();
@@ -84,8 +85,8 @@ final class Claimant {
     /** The requests that wait for the end of a claim, by its attempt. */
     private final Map<Long, Set<Request>> sleepers = new HashMap<>();
 
-    /** The members that have exchanged messages with this one, and their incarnations at that time. */
-    private final Map<String, Long> acquainted = new LinkedHashMap<>();
+    /** The members that have exchanged messages with this one, and their processes at that time. */
+    private final Map<String, ProcessId> acquainted = new LinkedHashMap<>();
 
     private final Set<String> brokenLinks = new HashSet<>();
     private boolean repairDue;
@@ -427,8 +428,9 @@ final class Claimant {
     void onRepairTimer(Time now, LeaseOutbox out) {
         repairDue = false;
         for (String member : List.copyOf(acquainted.keySet())) {
-            Long before = acquainted.put(member, roster.incarnation(member));
-            boolean restarted = before != null && before != roster.incarnation(member);
+            ProcessId process = roster.process(member);
+ProcessId before = acquainted.put(member, process);
+            boolean restarted = before != null && !before.isSame(process);
             if ((brokenLinks.remove(member) || restarted) && members.contains(member)) {
                 sync(member, true, now, out);
             }
@@ -485,7 +487,7 @@ final class Claimant {
     }
 
     private void meet(String member, Time now, LeaseOutbox out) {
-        acquainted.computeIfAbsent(member, roster::incarnation);
+        acquainted.computeIfAbsent(member, roster::process);
         repairSoon(now, out);
     }
 }

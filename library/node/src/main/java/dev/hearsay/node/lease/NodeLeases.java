@@ -1,5 +1,7 @@
 package dev.hearsay.node.lease;
 
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.core.membership.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -580,10 +582,7 @@ public final class NodeLeases implements Leases, HandsOver {
     /** The protocol's view of the node. */
     private final class Output implements LeaseOutbox, Claimant.Roster {
         @Override
-        public long incarnation(String name) {
-            Member member = loop.member(name);
-            return member == null ? -1 : member.incarnation();
-        }
+        public ProcessId process(String name) { return ApiConversion.process(loop.member(name)); }
 
         @Override
         public boolean joining() {

@@ -123,7 +123,7 @@ final class Arrival {
 
     /** A member that cannot answer is left to the handover, which asks it again. */
     private CompletableFuture<Boolean> knowsNoMore(String member, int live) {
-        return host.onLoop(host.context().request(member, STATUS, Holdings.NO_STATE))
+        return host.onLoop(host.context().request(member, STATUS, new byte[0]))
                 .thenApply(ByteBuffer::wrap)
                 .thenApply(status -> status.get() == 0 && status.getInt() <= live)
                 .exceptionally(failure -> true);

@@ -1,5 +1,7 @@
 package dev.hearsay.node.partition;
 
+import org.jspecify.annotations.Nullable;
+import java.util.function.BinaryOperator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -13,7 +15,7 @@ import java.util.function.IntFunction;
 record HandoverSettings(
         String name,
         BiConsumer<Integer, byte[]> onAcquire,
-        IntFunction<byte[]> onRelease,
+        IntFunction<byte[]> onRelease, @Nullable BinaryOperator<byte[]> onConflict, boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,
         Duration leaveTimeout,
         Duration failoverDelay) {}

@@ -52,18 +52,5 @@ record Host(FeatureContext context, Callbacks callbacks) {
         return result;
     }
 
-    /** Returns whether the member can be asked. A damped one answers, although its status is failed. */
-    boolean running(String member) {
-        return members()
-                .find(member)
-                .filter(known -> (known.status().live() || known.damped()) && !known.restarting())
-                .isPresent();
-    }
 
-    boolean failed(String member) {
-        return members()
-                .find(member)
-                .filter(known -> known.status() == ClusterMember.Status.FAILED && !known.damped())
-                .isPresent();
-    }
 }

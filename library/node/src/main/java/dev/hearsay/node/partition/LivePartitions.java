@@ -44,7 +44,7 @@ final class LivePartitions implements Partitions {
     private final String name;
     private final @Nullable String service;
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
-    private final @Nullable Handover handover;
+    private final @Nullable HandoverDriver handover;
     private final long leaveNanos;
     private final KeyRequests requests;
 
@@ -75,8 +75,8 @@ final class LivePartitions implements Partitions {
         this.service = service;
         this.map = PartitionMap.of(members(), settings);
         this.nextRefresh = host.loop().nanoTime();
-        this.handover = handover == null ? null : new Handover(host, handover, map, service != null);
-        this.leaveNanos = handover == null ? 0 : Handover.longestLeaveNanos(handover);
+        this.handover = handover == null ? null : new HandoverDriver(host, handover, map, node.counters);
+        this.leaveNanos = handover == null ? 0 : HandoverDriver.longestLeaveNanos(handover);
         this.requests = new KeyRequests(host, name, this::map);
         this.closedFuture = host.loop().promise();
     }
@@ -92,7 +92,7 @@ final class LivePartitions implements Partitions {
         return name;
     }
 
-    @Nullable Handover handover() {
+    @Nullable HandoverDriver handover() {
         return handover;
     }
 

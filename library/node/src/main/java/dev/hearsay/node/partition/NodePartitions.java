@@ -1,5 +1,6 @@
 package dev.hearsay.node.partition;
 
+import dev.hearsay.node.runtime.Counters;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
@@ -31,14 +32,16 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private static final Logger log = LoggerFactory.getLogger(NodePartitions.class);
     private static final String CLOSED_TAG = "hearsay-closed/";
 
-    private final Host host;
+    final Counters<HandoverLog.Count> counters = new Counters<>("hearsay.", HandoverLog.Count.class);
+
+private final Host host;
     private final Arrival arrival;
 
     /** The maps that follow the members. A closed one stays until it has handed over. */
     private final List<LivePartitions> open = new CopyOnWriteArrayList<>();
 
     /** The latest handover of each name. It goes on answering after its end, so that a successor leaves no gap. */
-    private final Map<String, Handover> handovers = new HashMap<>();
+    private final Map<String, HandoverDriver> handovers = new HashMap<>();
 
     /** The names that have request handlers. Guarded by itself. */
     private final Set<String> registered = new TreeSet<>();
@@ -76,7 +79,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     /** Any thread. Throws {@link IllegalStateException} if the handover's name is in use. */
     void add(LivePartitions partitions) {
-        Handover handover = partitions.handover();
+        HandoverDriver handover = partitions.handover();
         String name = partitions.name();
         synchronized (registered) {
             if (handover != null && open.stream().anyMatch(other -> other.handsOver(name))) {
@@ -95,8 +98,8 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().execute(partitions::onMembersChanged);
     }
 
-    private void install(String name, Handover handover) {
-        Handover earlier = handovers.put(name, handover);
+    private void install(String name, HandoverDriver handover) {
+        HandoverDriver earlier = handovers.put(name, handover);
         if (earlier != null) {
             handover.succeed(earlier);
         }
@@ -106,20 +109,13 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     private void register(String name) {
-        handle(Routes.INVENTORY, name, (handover, request) -> {
-            Inventory asked = Inventory.CODEC.decode(request.payload());
-            return CompletableFuture.completedFuture(
-                    Inventory.CODEC.encode(handover.onInventory(asked.senderOr(request.from()), asked)));
-        });
-        handle(Routes.TAKE, name, (handover, request) -> {
-            Inventory asked = Inventory.CODEC.decode(request.payload());
-            return handover.onTake(asked.senderOr(request.from()), asked);
-        });
-        handle(KeyCall.REQUEST, name, Handover::onRequest);
+        handle(Routes.INVENTORY, name, HandoverDriver::onInventory);
+handle(Routes.TAKE, name, HandoverDriver::onTake);
+handle(KeyCall.REQUEST, name, HandoverDriver::onRequest);
     }
 
     private void handle(
-            String prefix, String name, BiFunction<Handover, Request<byte[]>, CompletableFuture<byte[]>> handler) {
+            String prefix, String name, BiFunction<HandoverDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
         host.context()
                 .onRequest(
                         RequestType.of(prefix + name),
@@ -134,7 +130,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     }
 
     /** A map has begun to hand over, because the application closed it. */
-    void onClosing(String name, Handover handover) {
+    void onClosing(String name, HandoverDriver handover) {
         if (handover.equals(handovers.get(name))) {
             closedNames.add(name);
             // Later, because a successor with the same name may be next in the loop's queue.
@@ -155,7 +151,10 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         }
     }
 
-    private void onMembersChanged() {
+    @Override
+public void addFigures(Map<String, Object> figures) { counters.addTo(figures); }
+
+private void onMembersChanged() {
         open.forEach(LivePartitions::onMembersChanged);
         if (withdrawn || !closedNames.isEmpty()) {
             // The application may have replaced the tags.
@@ -224,7 +223,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         }
         try {
             Bytes meta = host.context().setup().meta(tags);
-            host.loop().turn((node, now, out) -> node.updateMeta(meta, now, out));
+host.loop().turn((node, now, out) -> node.updateMeta(host.context().setup().withProcess(meta, node), now, out));
         } catch (IllegalArgumentException e) {
             refusedTags = tags;
             log.warn(

@@ -1,5 +1,6 @@
 package dev.hearsay.node.partition;
 
+import java.util.function.BinaryOperator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -31,7 +32,8 @@ final class PartitionsBuilder implements Partitions.Builder {
     private Duration failoverDelay = Duration.ofSeconds(15);
     private @Nullable String service;
     private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};
-    private IntFunction<byte[]> onRelease = partition -> Holdings.NO_STATE;
+    private IntFunction<byte[]> onRelease = partition -> Slot.NO_STATE;
+private @Nullable BinaryOperator<byte[]> onConflict;
     private boolean handsOver;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
@@ -107,7 +109,10 @@ final class PartitionsBuilder implements Partitions.Builder {
     }
 
     @Override
-    public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
+    public Partitions.Builder onConflict(BinaryOperator<byte[]> merge) { onConflict = requireNonNull(merge, "merge is null"); handsOver = true; return this; }
+
+@Override
+public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
         if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, handler)) != null) {
@@ -164,7 +169,7 @@ final class PartitionsBuilder implements Partitions.Builder {
             throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
         }
         HandoverSettings handover = handsOver
-                ? new HandoverSettings(name, onAcquire, onRelease, new TreeMap<>(handlers), leaveTimeout, failoverDelay)
+                ? new HandoverSettings(name, onAcquire, onRelease, onConflict, service != null, new TreeMap<>(handlers), leaveTimeout, failoverDelay)
                 : null;
         LivePartitions partitions = new LivePartitions(host, node, name, service, settings, handover);
         node.add(partitions);

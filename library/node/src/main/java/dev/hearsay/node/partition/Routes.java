@@ -1,5 +1,7 @@
 package dev.hearsay.node.partition;
 
+import dev.hearsay.node.link.LinkCount;
+import dev.hearsay.node.link.Frame;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
@@ -41,7 +43,13 @@ final class Routes {
     /** A guess: a failed direct attempt costs seconds, and a detour little. */
     private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    private final Host host;
+        /** How often a repeated reply looks for its turn. A guess. */
+    private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /** It gets one look for so many bytes, and then goes anyway: the application may keep the links busy. A guess. */
+    private static final int BYTES_PER_LOOK = 1000;
+
+private final Host host;
     private final Map<String, Detour> detours = new LinkedHashMap<>();
     private int nextRelay;
 
@@ -85,7 +93,7 @@ final class Routes {
             if (known != null && !absent(cause)) {
                 detours.remove(member, known);
             }
-            // The next round's inventory finds a way. Each try with a take would have the state sent once more.
+            // The next attempt's inventory finds a way. Each try with a take would have the state sent once more.
             return !name.startsWith(TAKE)
                             && (cause instanceof MemberUnreachableException || cause instanceof RequestTimeoutException)
                     ? detour(member, name, payload, cause, 0)
@@ -100,7 +108,7 @@ final class Routes {
                 .map(ClusterMember::name)
                 .filter(each -> !each.equals(member) && !each.equals(host.name()))
                 .toList();
-        if (tried >= Math.min(MAX_RELAYS, relays.size()) || !host.running(member)) {
+        if (tried >= Math.min(MAX_RELAYS, relays.size()) || host.members().find(member).filter(Roster::isRunning).isEmpty()) {
             return CompletableFuture.failedFuture(direct);
         }
         String relay = relays.get(Math.floorMod(nextRelay++, relays.size()));
@@ -135,5 +143,23 @@ final class Routes {
 
     private static RequestType<byte[], byte[]> timed(RequestType<byte[], byte[]> type, String name) {
         return type.withTimeout(name.startsWith(TAKE) ? UNLIMITED : INVENTORY_TIMEOUT);
+    }
+
+    /**
+     * Completes with a reply that is sent again, once nothing waits for this node's links. Several large states at once can
+     * fill a slow uplink for so long that each of their links looks dead, and they would fail together each time.
+     */
+    CompletableFuture<byte[]> inTurn(byte[] reply) {
+        CompletableFuture<byte[]> turn = new CompletableFuture<>();
+        awaitTurn(() -> turn.complete(reply), reply.length / BYTES_PER_LOOK);
+        return turn;
+    }
+
+    private void awaitTurn(Runnable send, int looks) {
+        if (looks == 0 || host.context().links().counters.get(LinkCount.LINK_BYTES_QUEUED) < Frame.PIECE_BYTES) {
+            send.run();
+        } else {
+            host.loop().schedule(() -> awaitTurn(send, looks - 1), TURN_NANOS);
+        }
     }
 }

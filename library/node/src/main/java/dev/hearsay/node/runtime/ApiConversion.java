@@ -1,5 +1,7 @@
 package dev.hearsay.node.runtime;
 
+import org.jspecify.annotations.Nullable;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.MemberEvent.Kind;
@@ -44,7 +46,10 @@ public final class ApiConversion {
                 restarting(member, trailer));
     }
 
-    /** Returns the member's tags. */
+    /** Returns the id of a member's process. An unknown member has one that no process shares. */
+public static ProcessId process(@Nullable Member member) { return member == null ? new ProcessId(0, 0) : new ProcessId(Trailer.process(member.meta()), member.incarnation()); }
+
+/** Returns the member's tags. */
     public static Map<String, String> tags(Member member) {
         return DecodedMeta.of(member).tags();
     }

@@ -21,7 +21,7 @@ record DecodedMeta(Bytes meta, Map<String, String> tags, Trailer trailer) {
         if (member.versions().delegateMax() == 0) {
             return NOTHING;
         }
-        Bytes meta = member.meta();
+        Bytes meta = Trailer.withoutProcess(member.meta());
         int slot = Math.floorMod(meta.hashCode(), RECENT.length());
         DecodedMeta decoded = RECENT.get(slot);
         if (decoded == null || !decoded.meta.equals(meta)) {

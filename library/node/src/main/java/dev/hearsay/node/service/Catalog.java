@@ -226,11 +226,12 @@ public final class Catalog {
 
     /**
      * Decides whether a member's services are listed. Returns null, so that they vanish, if the member has failed or
-     * left, or has come back and not yet confirmed them. A suspect's services stay.
+     * left, if another process has registered them, or if it has come back and not yet confirmed them.
+     * A suspect's services stay.
      */
     private @Nullable Host hostIfListed(String name, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(name);
-        if (known == null || !known.state().live()) {
+        if (known == null || !known.state().live() || !ApiConversion.process(known).mayBeReplica(process(name, entries))) {
             return null;
         }
         ClusterMember member = ApiConversion.toApi(known);
@@ -257,7 +258,7 @@ public final class Catalog {
         return boot == null ? 0 : boot.writer();
     }
 
-    /** A member that comes back may be a new process, which has not yet withdrawn the services of the old one. */
+    /** A member that comes back may have changed its services meanwhile, or be a new process without an id. */
     private boolean confirmed(Member member, NavigableMap<EntryId, Entry> entries) {
         Bytes value = Views.fact(entries, member.name(), ServiceFact.INCARNATION, poolMillis.getAsLong());
         try {

@@ -34,7 +34,10 @@ final class BroadcastTree {
     /** The highest that was heard of the publishing process; 0 if none. */
     private long incarnation;
 
-    private long lastPublished;
+    /** Whether the member list has had the publishing process. */
+private boolean listed;
+
+private long lastPublished;
     private boolean announcePaused;
     private boolean retired;
     private boolean closed;
@@ -82,14 +85,21 @@ final class BroadcastTree {
         return topic.publishes(this) ? context.directory().incarnation() : incarnation;
     }
 
-    /** Compares two sessions of a publisher. Incarnations rise even if its clock was set back; session numbers do not. */
+    /**
+     * Compares two sessions of a publisher. Membership decides if it has listed both processes. Otherwise incarnations
+     * do, which rise even if the publisher's clock was set back; session numbers do not.
+     */
     boolean follows(BroadcastTree other) {
+    boolean current = isCurrent();
+    if (current != other.isCurrent() && (current ? other.listed : listed)) { return current; }
         return (comparable(other) && incarnation() != other.incarnation())
                 ? Incarnation.newer(incarnation(), other.incarnation())
                 : id.session() > other.id.session();
     }
 
-    private boolean comparable(BroadcastTree other) {
+    private boolean isCurrent() { return context.directory().listsProcessOf(id); }
+
+private boolean comparable(BroadcastTree other) {
         return incarnation() != 0 && other.incarnation() != 0;
     }
 
@@ -122,7 +132,8 @@ final class BroadcastTree {
     }
 
     void append(Batch batch, long published) {
-        lastPublished = published;
+        listed = listed || isCurrent();
+lastPublished = published;
         flowing = true;
         retired = false;
         long first = log.next();

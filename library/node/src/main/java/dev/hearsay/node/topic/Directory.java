@@ -1,5 +1,7 @@
 package dev.hearsay.node.topic;
 
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Prng;
@@ -108,16 +110,24 @@ public final class Directory {
         return poolMillis.getAsLong();
     }
 
-    /** Returns a number that rises with the time of day, and differs between processes. */
+    /** Returns a number that rises with the time of day, and ends with bits of the process id. */
     long newSession() {
         loop.turn((node, now, out) -> {
-            long random = Prng.mix(node.state().replica()) >>> (Long.SIZE - RANDOM_BITS);
-            lastSession = Math.max(lastSession + 1, (poolMillis() << RANDOM_BITS) | random);
+            long process = sessionBits(ProcessId.ofReplica(node.state().replica()));
+lastSession = Math.max(lastSession + (1L << RANDOM_BITS), (poolMillis() << RANDOM_BITS) | process);
         });
         return lastSession;
     }
 
-    void declare(String topic, boolean subscribed) {
+    private static long sessionBits(long number) { return number & ((1L << RANDOM_BITS) - 1); }
+
+/** Returns whether a stream belongs to the process that the member list has under its publisher's name. */
+boolean listsProcessOf(StreamId stream) {
+    ProcessId process = ApiConversion.process(loop.member(stream.publisher()));
+    return process.isAnnounced() && sessionBits(process.number()) == sessionBits(stream.session());
+}
+
+void declare(String topic, boolean subscribed) {
         unwritten.remove(topic);
         Bytes key = Bytes.of(PREFIX + topic);
         if (subscribed) {

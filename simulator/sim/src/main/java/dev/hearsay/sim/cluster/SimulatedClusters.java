@@ -82,7 +82,7 @@ public final class SimulatedClusters {
                 .config(builder.config)
                 .network(builder.network)
                 .sizes(new MemberlistSizes(() -> builder.wire))
-                .announces(node -> builder.announced(node.index()))
+                .announces(node -> builder.announced(node.index(), timeline.starts(node)))
                 .peers(new AnnouncedPeers())
                 .delegates(node -> new SerfDelegate(builder.serf, builder.state))
                 .damage(new WireCodec())

@@ -1,5 +1,7 @@
 package dev.hearsay.sim.cluster;
 
+import dev.hearsay.core.Prng;
+import dev.hearsay.wire.Trailer;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
@@ -198,9 +200,10 @@ public final class SimulatedClustersBuilder {
         return new FixtureSettings(seed, config, serf, state, wire, messages, this::votersOf);
     }
 
-    SimulationBuilder.Announced announced(int node) {
+    SimulationBuilder.Announced announced(int node, int start) {
         Bytes meta = votersOf(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
-        return new SimulationBuilder.Announced(meta, Versions.SERF);
+        int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
+return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }
 
     private Voters votersOf(int node) {

@@ -34,7 +34,7 @@ public final class HandoverCalls {
 
     /** Returns, for example, {@code [p0 none, p1 v2 active]}, where v2 has been handed over twice. */
     private static String items(byte[] inventory) {
-        return Inventory.CODEC.decode(inventory).items().stream()
+        return new InventoryCodec(0, 0).decode(inventory).items().stream()
                 .map(item -> "p" + item.partition()
                         + (item.lineage().equals(Lineage.NONE)
                                 ? " none"

@@ -1,0 +1,158 @@
+package dev.hearsay.node.partition;
+
+import java.util.List;
+import dev.hearsay.api.partition.Partitions;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import dev.hearsay.node.callback.ListenerQueue;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import static java.util.Objects.requireNonNull;
+import java.util.function.BinaryOperator;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+/** Calls the application's side of a handover on its executor, in order. Runs on the loop. */
+final class Application {
+    private final Host host;
+    private final HandoverSettings settings;
+    private final HandoverLog log;
+
+    /** The partitions between {@code onAcquire} and the return of {@code onRelease}. */
+    private final Map<Integer, Work> work = new TreeMap<>();
+
+    /**
+     * Only a few calls wait for each partition, because it is acquired again only after its release has run. The node's
+     * limits on requests bound the rest.
+     */
+    private final ListenerQueue<Call> calls;
+
+
+    private static final class Work {
+        /** Completes when {@code onRelease} may run. */
+        final CompletableFuture<Void> drained = new CompletableFuture<>();
+
+        /** Null until the release begins. */
+        @Nullable CompletableFuture<byte[]> state;
+
+        int unanswered;
+    }
+
+    private record Call(String callback, int partition, Runnable action, Runnable otherwise)
+            implements ListenerQueue.Awaited {
+        @Override
+        public void onDropped() {
+            otherwise.run();
+        }
+
+        @Override
+        public String toString() {
+            return callback + " of partition " + partition;
+        }
+    }
+
+    Application(Host host, HandoverSettings settings, HandoverLog log) {this.log = log;
+        this.host = host;
+        this.settings = settings;
+        this.calls = new ListenerQueue<>(
+                call -> call.action().run(), call -> 1, Long.MAX_VALUE, host.callbacks(), new AtomicLong(), () -> {});
+    }
+
+
+    /** See {@link HandoverOutbox#acquire}. */
+    void acquire(int partition, List<byte[]> states) {
+        work.put(partition, new Work());
+        AtomicReference<byte[]> ours = new AtomicReference<>(states.isEmpty() ? Slot.NO_STATE : states.get(0));
+        states.stream().skip(1).filter(theirs -> theirs.length > 0).forEach(theirs -> merge(partition, ours, theirs));
+        calls.offer(new Call("onAcquire", partition, () -> settings.onAcquire().accept(partition, requireNonNull(ours.get())), () -> {}));
+    }
+
+    private void merge(int partition, AtomicReference<byte[]> ours, byte[] theirs) {
+        BinaryOperator<byte[]> onConflict = settings.onConflict();
+        if (onConflict == null) {
+            log.discarded(partition, Discard.CONFLICT);
+            return;
+        }
+        Runnable failed = () -> host.loop().execute(() -> log.discarded(partition, Discard.MERGE_FAILED));
+        Runnable call = () -> {
+            try {
+                byte[] state = requireNonNull(ours.get());
+                ours.set(state.length == 0 ? theirs : requireNonNull(onConflict.apply(state, theirs), "onConflict returned null"));
+                log.merged();
+            } catch (RuntimeException | Error e) {
+                failed.run();
+                throw e;
+            }
+        };
+        calls.offer(new Call("onConflict", partition, call, failed));
+    }
+
+    /** Runs the handler of a request for an active partition. A release waits for the result. */
+    CompletableFuture<byte[]> serve(int partition, Supplier<CompletableFuture<byte[]>> handler) {
+        Work held = requireNonNull(work.get(partition));
+        CompletableFuture<CompletableFuture<byte[]>> begun = new CompletableFuture<>();
+        CompletableFuture<byte[]> reply = begun.thenCompose(stage -> stage);
+        held.unanswered++;
+        var unused = host.onLoop(reply).whenComplete((bytes, failure) -> {
+            if (--held.unanswered == 0 && held.state != null) {
+                held.drained.complete(null);
+            }
+        });
+        calls.offer(new Call(
+                "onRequest",
+                partition,
+                () -> begun.complete(handler.get()),
+                () -> begun.completeExceptionally(new IllegalStateException("the executor is shut down"))));
+        return reply;
+    }
+
+    /** Completes on the loop once the application has stopped working.  */
+    CompletableFuture<byte[]> release(int partition) {
+        Work held = requireNonNull(work.get(partition));
+        if (held.state != null) {
+            return held.state;
+        }
+        CompletableFuture<byte[]> returned = new CompletableFuture<>();
+        CompletableFuture<byte[]> state = host.onLoop(returned);
+        held.state = state;
+        Runnable withoutState = () -> returned.complete(Slot.NO_STATE);
+        Runnable call = () -> {
+            try {
+                returned.complete(check(settings.onRelease().apply(partition)));
+            } finally {
+                withoutState.run();
+            }
+        };
+        var unused = held.drained.thenRun(() -> calls.offer(new Call("onRelease", partition, call, withoutState)));
+        if (held.unanswered == 0 || host.loop().stopped()) {
+            held.drained.complete(null);
+        } else {
+            // A handler that never replies must not keep the partition.
+            host.loop()
+                    .schedule(
+                            () -> held.drained.complete(null),
+                            host.messages().timeout().toNanos());
+        }
+        return state;
+    }
+
+
+    /** Returns the partitions whose {@code onRelease} has yet to return. */
+    List<Integer> partitions() { return List.copyOf(work.keySet()); }
+
+    /** Takes over the releases that an earlier handover on this node has begun. */
+    void succeed(Application earlier) { work.putAll(earlier.work); }
+
+    void onReleased(int partition) { work.remove(partition); }
+
+    private static byte[] check(byte[] state) {
+        requireNonNull(state, "onRelease returned null: return an empty array for no state");
+        if (state.length > Partitions.MAX_STATE_BYTES) {
+            throw new IllegalArgumentException("onRelease returned " + state.length + " bytes: must be at most "
+                    + Partitions.MAX_STATE_BYTES + ". The next owner starts without state");
+        }
+        return state;
+    }
+
+}

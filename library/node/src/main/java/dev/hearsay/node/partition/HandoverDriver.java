@@ -1,0 +1,211 @@
+package dev.hearsay.node.partition;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.Map;
+import dev.hearsay.node.callback.Promises;
+import java.util.HashMap;
+import java.util.Arrays;
+import dev.hearsay.api.partition.PartitionMap;
+import java.util.concurrent.TimeUnit;
+import static java.util.Objects.requireNonNull;
+import dev.hearsay.api.message.Request;
+import dev.hearsay.node.runtime.Counters;
+/** Connects a {@link Handover} to the node's requests, timers and application. Runs on the loop, unless stated otherwise. */
+final class HandoverDriver implements HandoverOutbox {
+    /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
+    private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Host host;
+    private final HandoverSettings settings;
+    private final Routes routes;
+    private final HandoverLog log;
+    private final Application application;
+    private final Handover machine;
+    private final Map<Long, CompletableFuture<byte[]>> takes = new HashMap<>();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private long lastTake;
+
+    HandoverDriver(Host host, HandoverSettings settings, PartitionMap map, Counters<HandoverLog.Count> counters) {
+        this.host = host;
+        this.settings = settings;
+        this.routes = new Routes(host);
+        this.log = new HandoverLog(host, settings, counters);
+        this.application = new Application(host, settings, log);
+        this.machine = new Handover(host.name(), settings, map, now(), this);
+    }
+
+    private Handover.Time now() { return new Handover.Time(host.loop().nanoTime(), host.context().poolMillis()); }
+
+    private InventoryCodec codec() { return new InventoryCodec(host.loop().nanoTime(), host.context().poolMillis()); }
+
+    private void input(Runnable input) {
+        machine.beforeInput(now());
+        input.run();
+        machine.afterInput();
+    }
+
+    // ---- inputs
+
+    /** Any thread. */
+    List<String> warnings() { return log.warnings(); }
+
+    /** Takes the place of a closed handover with the same name, which may not have finished. */
+    void succeed(HandoverDriver earlier) {
+        earlier.input(() -> {
+            if (machine.succeed(earlier.machine)) {
+                application.succeed(earlier.application);
+                application.partitions().forEach(this::release);
+            }
+        });
+    }
+
+    void follow(PartitionMap map, Arrival.Stage stage) {
+        if (host.members().self().restarting()) { stop(); }
+        input(() -> machine.follow(map, host.members().all(), stage));
+    }
+
+    CompletableFuture<byte[]> onInventory(Request<byte[]> request) {
+        Inventory asked = codec().decode(request.payload());
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        input(() -> reply.complete(codec().encode(machine.onInventory(asked.senderOr(request.from()), asked))));
+        return reply;
+    }
+
+    CompletableFuture<byte[]> onTake(Request<byte[]> request) {
+        Inventory wanted = codec().decode(request.payload());
+        CompletableFuture<byte[]> reply = new CompletableFuture<>();
+        long number = ++lastTake;
+        takes.put(number, reply);
+        input(() -> {
+            if (!machine.onTake(number, wanted.senderOr(request.from()), wanted)) {
+                takes.remove(number);
+                reply.complete(new byte[0]);
+            }
+        });
+        return reply;
+    }
+
+    CompletableFuture<byte[]> onRequest(Request<byte[]> request) {
+        KeyCall call = KeyCall.decode(request.payload());
+        int partition = machine.map().partition(call.key());
+        if (!machine.holds(partition)) {
+            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(machine.likelyHolder(partition).orElse("")));
+        }
+        KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
+        return handler == null ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
+                : application.serve(partition, () -> handler.handle(call, partition, request));
+    }
+
+    static long longestLeaveNanos(HandoverSettings settings) { return settings.leaveTimeout().toNanos() + LAST_RELEASES_NANOS; }
+
+    boolean ending() { return machine.ending(); }
+
+    /** Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up. */
+    CompletableFuture<Void> leave(long atMostNanos) {
+        long nanos = Math.min(atMostNanos, settings.leaveTimeout().toNanos());
+        input(() -> machine.leave(nanos));
+        return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+    }
+
+    /** Like {@link #leave}, but the work ends at once. */
+    CompletableFuture<Void> close() {
+        input(machine::releaseAll);
+        return leave(Long.MAX_VALUE);
+    }
+
+    void stop() { input(() -> machine.stop(Discard.STOPPED)); }
+
+    /** The node has stopped. Completes when the last {@code onRelease} has returned, or after a few seconds. */
+    CompletableFuture<Void> onNodeStopped() {
+        stop();
+        return awaitEnd(LAST_RELEASES_NANOS);
+    }
+
+    private CompletableFuture<Void> awaitEnd(long nanos) {
+        CompletableFuture<Void> over = ended.copy();
+        Runnable giveUp = () -> {
+            log.releasesOverdue(application.partitions().size(), nanos);
+            over.complete(null);
+        };
+        return over.isDone() ? over : over.thenRun(host.loop().schedule(giveUp, nanos));
+    }
+
+    // ---- outputs
+
+    /** Makes an input of an outcome. It runs as a task of its own, because a future would swallow what it throws. */
+    private <T> void inputAfter(CompletableFuture<T> future, Consumer<T> onValue, Consumer<Throwable> onFailure) {
+        var unused = future.whenComplete((value, failure) -> host.loop().execute(
+                () -> input(failure == null ? () -> onValue.accept(value) : () -> onFailure.accept(Promises.cause(failure)))));
+    }
+
+    @Override
+    public void ask(Question question, Inventory inventory) {
+        inputAfter(
+                routes.request(question.member(), Routes.INVENTORY + settings.name(), codec().encode(inventory)).thenApply(reply -> codec().decode(reply)),
+                answer -> machine.onAnswer(question, answer),
+                failure -> {
+                    if (Routes.absent(failure)) { machine.onNoHandler(question); } else { machine.onUnanswered(question, String.valueOf(failure.getMessage())); }
+                });
+    }
+
+    @Override
+    public void take(Transfers.Transfer transfer, Inventory wanted) {
+        inputAfter(
+                routes.request(transfer.copy.member(), Routes.TAKE + settings.name(), codec().encode(wanted)),
+                reply -> {
+                    if (reply.length == 0) { machine.onNotTaken(transfer, null); } else { machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length)); }
+                },
+                failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage())));
+    }
+
+    @Override
+    public void checkGone(String member) {
+        host.context().links().checkGone(member, () -> host.loop().execute(() -> input(() -> machine.onGone(member))));
+    }
+
+    @Override
+    public void give(long request, byte[] state, boolean repeated) {
+        CompletableFuture<byte[]> reply = requireNonNull(takes.remove(request));
+        byte[] grant = Texts.tagged(1, state);
+        var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant)).thenAccept(reply::complete);
+    }
+
+    @Override
+    public void acquire(int partition, List<byte[]> states) { application.acquire(partition, states); }
+
+    @Override
+    public void release(int partition) {
+        Consumer<byte[]> onReleased = state -> {
+            application.onReleased(partition);
+            machine.onReleased(partition, state);
+        };
+        inputAfter(application.release(partition), onReleased, failure -> onReleased.accept(Slot.NO_STATE));
+    }
+
+    @Override
+    public void discarded(int partition, byte[] state, Discard why) {
+        if (state.length > 0) { log.discarded(partition, why); }
+    }
+
+    @Override
+    public void failedOver(String member) { log.failedOver(member); }
+
+    @Override
+    public void stalled(String obstacle) { log.stalled(obstacle); }
+
+    @Override
+    public void absentOwners(List<String> members, PartitionMap map) { log.absentOwners(members, map); }
+
+    @Override
+    public void ended() {
+        log.flush();
+        ended.complete(null);
+    }
+
+    @Override
+    public void schedule(Timer timer) {
+        host.loop().schedule(() -> input(() -> machine.onTimer(timer)), Math.max(0, timer.at() - host.loop().nanoTime()));
+    }
+}

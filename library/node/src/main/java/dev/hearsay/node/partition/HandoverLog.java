@@ -1,0 +1,81 @@
+package dev.hearsay.node.partition;
+
+import org.slf4j.LoggerFactory;
+import java.util.List;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.ArrayList;
+import dev.hearsay.node.runtime.LogLimit;
+import org.slf4j.Logger;
+import dev.hearsay.api.partition.PartitionMap;
+import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+/** Tells the operator what a handover loses or waits for. Runs on the loop, unless stated otherwise. */
+final class HandoverLog {
+    private static final Logger log = LoggerFactory.getLogger(Handover.class);
+    private static final int MAX_NAMED = 10;
+
+    /** Discards within this time share a line. */
+    private static final long BATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** The figures of all handovers of a node. */
+    enum Count { PARTITION_STATES_DISCARDED, PARTITION_STATES_MERGED }
+
+    private final Host host;
+    private final HandoverSettings settings;
+    private final Counters<Count> counters;
+    private final LogLimit obstacles = new LogLimit();
+    private final Map<Discard, List<Integer>> discards = new EnumMap<>(Discard.class);
+    private volatile List<String> warnings = List.of();
+
+    HandoverLog(Host host, HandoverSettings settings, Counters<Count> counters) {
+        this.host = host;
+        this.settings = settings;
+        this.counters = counters;
+    }
+
+    /** Any thread. */
+    List<String> warnings() { return warnings; }
+
+    /** Any thread. */
+    void merged() { counters.add(Count.PARTITION_STATES_MERGED, 1); }
+
+    void discarded(int partition, Discard why) {
+        counters.add(Count.PARTITION_STATES_DISCARDED, 1);
+        if (discards.isEmpty()) { host.loop().schedule(this::flush, BATCH_NANOS); }
+        discards.computeIfAbsent(why, any -> new ArrayList<>()).add(partition);
+    }
+
+    void flush() {
+        discards.forEach((why, partitions) -> log.warn("{}: discards the state of {} partitions of '{}' ({}): {}", host.name(), partitions.size(), settings.name(), some(partitions), why.reason));
+        discards.clear();
+    }
+
+    void failedOver(String member) {
+        log.info("{}: {} has been silent for the failoverDelay of {} ms. Its partitions of '{}' start without state", host.name(), member, settings.failoverDelay().toMillis(), settings.name());
+    }
+
+    void stalled(String obstacle) {
+        if (obstacles.pass(host.loop().nanoTime())) { log.warn("{}: the handover of partitions '{}' waits: {}", host.name(), settings.name(), obstacle); }
+    }
+
+    void releasesOverdue(int partitions, long nanos) {
+        flush();
+        log.warn("{}: stops waiting for onRelease of {} partitions of '{}' after {} ms", host.name(), partitions, settings.name(), TimeUnit.NANOSECONDS.toMillis(nanos));
+    }
+
+    void absentOwners(List<String> members, PartitionMap map) {
+        int owned = members.stream().mapToInt(member -> map.ownedBy(member).size()).sum();
+        List<String> next = members.isEmpty() ? List.of() : List.of(owned + " of " + map.count() + " partitions belong to members that run no handover '" + settings.name() + "': " + some(members)
+                + ". Select the members that do with among(...) or amongService(...)");
+        if (!next.isEmpty() && !next.equals(warnings)) { log.warn("{}: {}", host.name(), next.get(0)); }
+        warnings = next;
+    }
+
+    private static String some(List<?> all) {
+        return all.stream().limit(MAX_NAMED).map(String::valueOf).collect(Collectors.joining(", "))
+                + (all.size() > MAX_NAMED ? " and " + (all.size() - MAX_NAMED) + " more" : "");
+    }
+}

@@ -1,0 +1,73 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.partition.PartitionMap;
+import java.util.List;
+import dev.hearsay.node.partition.Inventory.Item;
+/** All that a {@link Handover} does to the world. Only {@link #ended} may call back before it has returned. */
+interface HandoverOutbox {
+    /** A timer is stale unless the handover still waits for that time. */
+    record Timer(Kind kind, long at) {
+        enum Kind { RETRY, CHECK, LEAVE }
+    }
+
+    /** An inventory for another member. The number tells equal ones apart. */
+    record Question(long number, Purpose purpose, String member, List<Item> items) {
+        enum Purpose {
+            /** An owner asks who has its partitions. */
+            SURVEY,
+            /** A member shows the owner what it has of the owner's partitions. */
+            OFFER,
+            /** An owner stops the losing holder of a conflict ahead of its transfer. */
+            YIELD,
+            /** A member asks whether another one runs the handover. */
+            GREETING
+        }
+    }
+
+    /** Why a state is discarded. */
+    enum Discard {
+        CONFLICT("another member had an older state, as after a split. Set onConflict on all members to merge them"),
+        MERGE_FAILED("onConflict has failed"),
+        NO_HEIR("no other member takes part"),
+        LEAVE_TIMEOUT("nobody took them within the leave's time. Check the other members, or raise leaveTimeout"),
+        STOPPED("this node has stopped without a handover");
+
+        final String reason;
+
+        Discard(String reason) { this.reason = reason; }
+    }
+
+    /** Leads to {@link Handover#onAnswer}, {@link Handover#onNoHandler} or {@link Handover#onUnanswered}. */
+    void ask(Question question, Inventory inventory);
+
+    /** Leads to {@link Handover#onTaken} or {@link Handover#onNotTaken}. */
+    void take(Transfers.Transfer transfer, Inventory wanted);
+
+    /** Leads to {@link Handover#onGone} if the member's machine refuses a connection. */
+    void checkGone(String member);
+
+    /** Answers a take. A repeated answer must wait until the links are free. */
+    void give(long request, byte[] state, boolean repeated);
+
+    /** Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. */
+    void acquire(int partition, List<byte[]> states);
+
+    /** Calls {@code onRelease}, which leads to {@link Handover#onReleased}. */
+    void release(int partition);
+
+    void discarded(int partition, byte[] state, Discard why);
+
+    /** Reports that the failover delay of a member is over. */
+    void failedOver(String member);
+
+    /** Reports what has kept the handover from finishing for a long time. */
+    void stalled(String obstacle);
+
+    /** Reports the owners that have long run no handover, whether or not they have changed. */
+    void absentOwners(List<String> members, PartitionMap map);
+
+    /** Reports that the handover has stopped, and that every {@code onRelease} has returned. */
+    void ended();
+
+    void schedule(Timer timer);
+}

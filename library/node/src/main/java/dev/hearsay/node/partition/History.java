@@ -1,0 +1,51 @@
+package dev.hearsay.node.partition;
+
+import java.util.List;
+import java.util.stream.Stream;
+/**
+ * Where a copy of a partition's state comes from. Two copies are in conflict unless one {@linkplain #replaces replaces}
+ * the other. The older one wins then: a side of a split, or a node that starts alone, has begun without state.
+ *
+ * <p>Ages travel as durations and grow by monotonic clocks, so no wall clock decides.
+ *
+ * @param beganNanos when the state began, on this node's monotonic clock
+ * @param settled the latest copies of other origins that this one has won against or was merged with
+ */
+record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
+    static final History NONE = new History(Lineage.NONE, 0, List.of());
+
+    /** A losing copy is dropped at its next contact with the owner, so few are ever needed. */
+    static final int MAX_SETTLED = 8;
+
+    boolean exists() {
+        return !lineage.equals(Lineage.NONE);
+    }
+
+    /** Returns whether the other copy is an earlier one of this state, or its conflict with this one is settled. */
+    boolean replaces(History other) {
+        Lineage theirs = other.lineage;
+        return (lineage.origin() == theirs.origin() && lineage.handovers() > theirs.handovers())
+                || settled.stream().anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
+    }
+
+    /**
+     * Returns the history of the copy that replaces this one and its rivals.
+     *
+     * @param fork lowers the origin. Above 0 if another member may have gone on from one of these copies, too
+     */
+    History next(List<History> rivals, int fork) {
+        List<History> all = Stream.concat(Stream.of(this), rivals.stream()).toList();
+        long origin = all.stream().mapToLong(each -> each.lineage.origin()).min().orElseThrow() - fork;
+        long handovers = all.stream().mapToLong(each -> each.lineage.handovers()).max().orElseThrow();
+        List<Lineage> replaced = Stream.concat(all.stream().map(History::lineage), all.stream().flatMap(each -> each.settled.stream()))
+                .filter(each -> each.origin() != origin)
+                .distinct()
+                .limit(MAX_SETTLED)
+                .toList();
+        return new History(new Lineage(origin, handovers + 1), beganNanos, replaced);
+    }
+
+    History withBeginning(long nanos) {
+        return new History(lineage, nanos, settled);
+    }
+}

@@ -1,0 +1,219 @@
+package dev.hearsay.node.partition;
+
+import java.util.List;
+import java.util.ArrayList;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import dev.hearsay.node.partition.Transfers.Transfer;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.partition.Inventory.Item;
+/**
+ * One partition at this node.
+ *
+ * <pre>
+ *   from               to                 when
+ *   NONE, RELEASED     ASKING             this node is the owner, and a survey begins
+ *   ASKING             TAKING             all peers have answered, and none is the owner, too
+ *   TAKING             ACTIVE             all copies are released and have arrived: onAcquire
+ *   ASKING, TAKING     NONE or RELEASED   the map has changed, or a peer has refused or not answered
+ *   ACTIVE             DRAINING           another member takes it, its state is in conflict, or the work ends: onRelease
+ *   DRAINING           RELEASED           onRelease has returned
+ *   RELEASED           NONE               the owner works on a copy that replaces this one, or the handover has stopped
+ * </pre>
+ *
+ * {@code src/test/spin/handover.pml} is a model of these transitions.
+ */
+final class Slot {
+    static final byte[] NO_STATE = new byte[0];
+
+    enum State { NONE, ASKING, TAKING, ACTIVE, DRAINING, RELEASED }
+
+    /** What a member has answered about this partition. */
+    record Copy(String member, Item item) {}
+
+    final int partition;
+
+    /** The answers to the last survey. */
+    final List<Copy> answers = new ArrayList<>();
+
+    /** They outlive their survey, so that a change of the map does not make a slow one begin again. */
+    final List<Transfer> transfers = new ArrayList<>();
+
+    /** The takes that wait for {@code onRelease}. */
+    private final List<Long> takes = new ArrayList<>();
+
+    private State state = State.NONE;
+
+    /** Of this node's copy. That stays after its release, because a reply may get lost. */
+    private History history = History.NONE;
+
+    private byte[] released = NO_STATE;
+
+    /** The last member that has asked for this node's copy. */
+    private @Nullable String taker;
+
+    /** While TAKING, the copies that no other replaces, the oldest first. This node's own has no member. */
+    private List<Copy> rivals = List.of();
+
+    Slot(int partition) { this.partition = partition; }
+
+    boolean is(State expected) { return state == expected; }
+
+    boolean hasCopy() { return history.exists(); }
+
+    Item item() { return new Item(partition, history, is(State.ACTIVE), taker != null, false); }
+
+    private void move(State to, State... from) {
+        if (!List.of(from).contains(state)) {
+            throw new IllegalStateException("partition " + partition + " cannot go from " + state + " to " + to);
+        }
+        state = to;
+    }
+
+    // ---- as the owner
+
+    void ask() {
+        move(State.ASKING, State.NONE, State.RELEASED);
+        answers.clear();
+    }
+
+    /** Ends an attempt to acquire the partition, if there is one. */
+    void cancel() {
+        if (is(State.ASKING) || is(State.TAKING)) {
+            state = hasCopy() ? State.RELEASED : State.NONE;
+            rivals = List.of();
+        }
+    }
+
+    /** Returns whether a peer was seen working on the partition, so that no member that cannot be asked is. */
+    boolean foundHolder() {
+        return answers.stream().anyMatch(copy -> copy.item.active() || transfer(copy).filter(begun -> begun.copy.item.active()).isPresent());
+    }
+
+    private Optional<Transfer> transfer(Copy copy) {
+        return transfers.stream().filter(each -> each.copy.member.equals(copy.member) && each.copy.item.lineage().equals(copy.item.lineage())).findFirst();
+    }
+
+    /** Chooses the copies that count, and returns the transfers that bring them. */
+    List<Transfer> take() {
+        move(State.TAKING, State.ASKING);
+        List<Copy> all = new ArrayList<>(answers);
+        all.add(new Copy("", item()));
+        // A member may have left since it sent its copy.
+        transfers.stream().filter(Transfer::hasArrived).map(each -> each.copy)
+                .filter(copy -> answers.stream().noneMatch(answer -> answer.member.equals(copy.member)))
+                .forEach(all::add);
+        rivals = all.stream()
+                .filter(copy -> copy.item.history().exists())
+                .filter(copy -> (copy.item.active() && answers.contains(copy)) || all.stream().noneMatch(other -> other.item.history().replaces(copy.item.history())))
+                .sorted((one, other) -> Long.signum(one.item.history().beganNanos() - other.item.history().beganNanos()))
+                .toList();
+        List<Transfer> needed = rivals.stream().filter(copy -> !copy.member.isEmpty())
+                .map(copy -> transfer(copy).orElseGet(() -> new Transfer(copy))).toList();
+        transfers.clear();
+        transfers.addAll(needed);
+        return needed;
+    }
+
+    /** Returns, for each holder of a younger state, the item that makes it stop. */
+    List<Copy> yields() {
+        return rivals.stream().skip(1).filter(copy -> copy.item.active())
+                .map(copy -> new Copy(copy.member, new Item(partition, successor(0), true, false, false))).toList();
+    }
+
+    private History successor(int fork) {
+        List<History> histories = rivals.stream().map(copy -> copy.item.history()).toList();
+        return histories.get(0).next(histories, fork);
+    }
+
+    /**
+     * Begins the work if all copies have arrived.
+     *
+     * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
+     */
+    void acquireIfComplete(Handover.Time now, int salt, HandoverOutbox out) {
+        if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) { return; }
+        boolean ownCounts = rivals.stream().anyMatch(copy -> copy.member.isEmpty());
+        boolean forks = (ownCounts && taker != null) || transfers.stream().anyMatch(each -> each.copy.item.given());
+        out.acquire(partition, rivals.stream().map(copy -> transfer(copy).map(each -> each.bytes).orElse(released)).toList());
+        if (!ownCounts && taker == null) { out.discarded(partition, released, Discard.CONFLICT); }
+        history = rivals.isEmpty() ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of()) : successor(forks ? salt : 0);
+        move(State.ACTIVE, State.TAKING);
+        released = NO_STATE;
+        taker = null;
+        rivals = List.of();
+        answers.clear();
+        transfers.clear();
+    }
+
+    /**
+     * Settles a conflict with a copy that is shown to the working owner. If this state simply wins, the work goes on,
+     * and the other member drops its copy when it sees the new history. Otherwise a survey brings both together.
+     */
+    void meet(Item theirs, boolean merges, HandoverOutbox out) {
+        History other = theirs.history();
+        if (!other.exists() || history.replaces(other)) { return; }
+        if (merges || theirs.given() || other.replaces(history) || other.beganNanos() - history.beganNanos() < 0) {
+            release(out);
+        } else {
+            history = history.next(List.of(other), 0);
+        }
+    }
+
+    /** Makes this state younger than any that began while the process was frozen. */
+    void outdate(long now) {
+        if (hasCopy()) { history = history.withBeginning(now); }
+        transfers.clear();
+    }
+
+    // ---- as the holder
+
+    /** Ends the work, if there is any. */
+    void release(HandoverOutbox out) {
+        if (is(State.ACTIVE)) {
+            state = State.DRAINING;
+            out.release(partition);
+        }
+    }
+
+    void onReleased(byte[] bytes, HandoverOutbox out) {
+        move(State.RELEASED, State.DRAINING);
+        released = bytes;
+        for (int i = 0; i < takes.size(); i++) { out.give(takes.get(i), bytes, i > 0); }
+        takes.clear();
+    }
+
+    /** Answers a take as soon as the work has ended. Returns false to refuse it. */
+    boolean give(long request, String member, Item wanted, HandoverOutbox out) {
+        // Whoever saw this node working must look again if another member has taken the state since.
+        boolean overtaken = wanted.active() && taker != null && !taker.equals(member);
+        if (overtaken || !hasCopy() || !history.lineage().equals(wanted.lineage())) { return false; }
+        if (is(State.RELEASED)) {
+            out.give(request, released, taker != null);
+        } else {
+            takes.add(request);
+            release(out);
+        }
+        taker = member;
+        return true;
+    }
+
+    /** Forgets the released copy. The reason is null if the state lives on elsewhere. */
+    void drop(@Nullable Discard why, HandoverOutbox out) {
+        move(State.NONE, State.RELEASED);
+        if (why != null) { out.discarded(partition, released, why); }
+        history = History.NONE;
+        released = NO_STATE;
+        taker = null;
+    }
+
+    /** Returns a slot with the same draining or released copy, for the next handover on this node. */
+    Slot inherit() {
+        Slot heir = new Slot(partition);
+        heir.state = state;
+        heir.history = history;
+        heir.released = released;
+        heir.taker = taker;
+        return heir;
+    }
+}

@@ -1,0 +1,74 @@
+package dev.hearsay.node.partition;
+
+import java.util.List;
+import java.util.HashSet;
+import java.util.TreeMap;
+import java.util.Set;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
+import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.Inventory.Item;
+/** An owner's question to all peers about the partitions that it does not hold yet. */
+final class Survey {
+    /** A verdict on a member that runs takes longer than this with every preset. */
+    private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** By partition. All are ASKING. */
+    final Map<Integer, Slot> slots = new TreeMap<>();
+
+    /** The members that may hold partitions according to a peer, and cannot be asked. */
+    final Set<String> outOfReach = new TreeSet<>();
+
+    /** Why the answers are incomplete; null if they are not. */
+    @Nullable String failure;
+
+    private final Set<String> asked = new HashSet<>();
+    private final long began;
+    private boolean repeated;
+    private int unanswered;
+
+    Survey(List<Slot> wanted, long now) {
+        began = now;
+        for (Slot slot : wanted) {
+            slot.ask();
+            slots.put(slot.partition, slot);
+        }
+    }
+
+    void onAnswer(String member, List<Item> items) {
+        unanswered--;
+        for (Item item : items) {
+            Slot slot = slots.get(item.partition());
+            if (slot != null) { slot.answers.add(new Slot.Copy(member, item)); }
+        }
+    }
+
+    void onUnanswered(String why) {
+        unanswered--;
+        failure = why;
+    }
+
+    /** Asks all peers, and then those that the answers have added. Returns whether the survey is over. */
+    boolean advance(Roster roster, Questions questions, long now) {
+        if (unanswered > 0 || failure != null) { return unanswered == 0; }
+        List<String> peers = roster.running();
+        if (asked.containsAll(peers) && !repeated && now - began >= SLOW_NANOS && !slots.values().stream().allMatch(Slot::foundHolder)) {
+            // This node may have counted as failed meanwhile, and the partition may have moved from a peer that had
+            // yet to answer to one that already had.
+            repeated = true;
+            asked.clear();
+            outOfReach.clear();
+            slots.values().forEach(slot -> slot.answers.clear());
+        }
+        List<Item> items = slots.values().stream().map(Slot::item).toList();
+        for (String peer : peers) {
+            if (asked.add(peer)) {
+                unanswered++;
+                questions.add(Purpose.SURVEY, peer, items);
+            }
+        }
+        return unanswered == 0;
+    }
+}
