@@ -1,6 +1,5 @@
 package dev.hearsay;
 
-import java.security.SecureRandom;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Admission;
@@ -35,6 +34,7 @@ import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -503,8 +503,8 @@ public final class Hearsay {
             NodeSettings node = settings(Versions.SERF);
             node.meta = Trailer.announceDatacenter(
                     node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state))), node.datacenter);
-node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
-return begin(NetCluster.start(node));
+            node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
+            return begin(NetCluster.start(node));
         }
 
         /**

@@ -50,7 +50,7 @@ final class Newcomers {
         return member.status() == ClusterMember.Status.FAILED
                 && (before == null
                         || before.member().status() != ClusterMember.Status.FAILED
-                        || before.member().incarnation() != member.incarnation() );
+                        || before.member().incarnation() != member.incarnation());
     }
 
     /** A process that restarts quickly never fails. */

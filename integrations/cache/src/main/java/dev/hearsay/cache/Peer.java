@@ -17,8 +17,8 @@ final class Peer {
     private boolean open;
     /** Whether the process that sent the last heartbeat has left. */
     private boolean left;
-/** The member at its last heartbeat or leave; null if this node did not list it. */
-private @Nullable ClusterMember known;
+    /** The member at its last heartbeat or leave; null if this node did not list it. */
+    private @Nullable ClusterMember known;
     /** Since when all heartbeats have arrived late. */
     private @Nullable Long lateSince;
 

@@ -1,12 +1,12 @@
 package dev.hearsay.api;
 
-import dev.hearsay.wire.Trailer;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.IpText;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
 import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Set;
@@ -62,7 +62,9 @@ public record ClusterMember(
         return name.equals(other.name) && process().isSame(other.process());
     }
 
-    private ProcessId process() { return new ProcessId(Trailer.process(meta), incarnation); }
+    private ProcessId process() {
+        return new ProcessId(Trailer.process(meta), incarnation);
+    }
 
     /**
      * Returns the same as texts, numbers, booleans, lists and maps, which every JSON library can write:

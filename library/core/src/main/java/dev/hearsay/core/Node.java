@@ -1,6 +1,5 @@
 package dev.hearsay.core;
 
-import dev.hearsay.core.sync.Reconnects;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.coordinate.Coordinates;
 import dev.hearsay.core.detector.FailureDetector;
@@ -32,6 +31,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.sync.AntiEntropy;
 import dev.hearsay.core.sync.DelegateState;
+import dev.hearsay.core.sync.Reconnects;
 import java.util.List;
 import java.util.OptionalDouble;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ public final class Node {
     final Guards guards;
     final AntiEntropy antiEntropy;
     final Reconnects reconnects;
-final Reaper reaper;
+    final Reaper reaper;
     final Departure departure;
     final UserMessages userMessages;
     final UserEvents userEvents;
@@ -139,7 +139,7 @@ final Reaper reaper;
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
         antiEntropy = new AntiEntropy(context, membership, above);
         reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
-reaper = new Reaper(context, membership);
+        reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);
         userMessages = new UserMessages(context, delegate, dissemination, gossip);
         streams = new StreamRouter(this, router);

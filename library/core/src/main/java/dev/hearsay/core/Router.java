@@ -16,13 +16,13 @@ final class Router implements Message.Receiver, Timer.Handler {
         node.queries.afterInput(out);
         node.forwarding.afterInput(now, out);
         node.gossip.tickIfNews(now, out);
-node.reconnects.afterInput(out);
+        node.reconnects.afterInput(out);
     }
 
     @Override
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
         node.reconnects.onPing(from, ping, out);
-node.responder.onPing(from, ping, out);
+        node.responder.onPing(from, ping, out);
     }
 
     @Override
@@ -32,8 +32,10 @@ node.responder.onPing(from, ping, out);
 
     @Override
     public void onAck(Address from, Message.Ack ack, long now, Outbox out) {
-        if (node.reconnects.onAck(ack, out)) { return; }
-if (ack.compact() && node.detector.awaits(ack.sequence())) {
+        if (node.reconnects.onAck(ack, out)) {
+            return;
+        }
+        if (ack.compact() && node.detector.awaits(ack.sequence())) {
             node.state.onHint(from, ack.stateSum(), now, out);
         }
         node.detector.onAck(from, ack, now, out);
@@ -209,10 +211,12 @@ if (ack.compact() && node.detector.awaits(ack.sequence())) {
     }
 
     @Override
-    public void onReconnectPing(long now, Outbox out) { node.reconnects.onTimer(now, out); }
+    public void onReconnectPing(long now, Outbox out) {
+        node.reconnects.onTimer(now, out);
+    }
 
-@Override
-public void onReapTick(long now, Outbox out) {
+    @Override
+    public void onReapTick(long now, Outbox out) {
         node.reaper.reap(now, out);
         node.membership.forgetFlaps(now);
         out.schedule(Node.REAP_INTERVAL_NANOS, new Timer.ReapTick());

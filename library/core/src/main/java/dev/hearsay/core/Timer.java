@@ -134,7 +134,9 @@ public sealed interface Timer {
     /** Time to ping some failed members. */
     record ReconnectPing() implements Chore {
         @Override
-        public void fire(Handler to, long now, Outbox out) { to.onReconnectPing(now, out); }
+        public void fire(Handler to, long now, Outbox out) {
+            to.onReconnectPing(now, out);
+        }
     }
 
     /** Time to forget members that have been gone long enough. */
@@ -229,7 +231,7 @@ public sealed interface Timer {
 
         void onReconnectPing(long now, Outbox out);
 
-void onReapTick(long now, Outbox out);
+        void onReapTick(long now, Outbox out);
 
         void onLeaveTimeout(LeaveTimeout timer, long now, Outbox out);
 

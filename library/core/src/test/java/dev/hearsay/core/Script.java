@@ -212,7 +212,7 @@ final class Script {
             case "pushpull" -> timer = new Timer.PushPullTick();
             case "reconnect" -> timer = new Timer.ReconnectTick();
             case "reconnect-ping" -> timer = new Timer.ReconnectPing();
-case "guard-tick" -> timer = new Timer.GuardTick();
+            case "guard-tick" -> timer = new Timer.GuardTick();
             case "heartbeat" -> timer = new Timer.HeartbeatTick();
             case "reap" -> timer = new Timer.ReapTick();
             case "forward" -> timer = new Timer.Forward((int) number(w, 1));

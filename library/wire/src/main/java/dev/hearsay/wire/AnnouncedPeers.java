@@ -34,9 +34,11 @@ public final class AnnouncedPeers implements Peers {
     }
 
     @Override
-public int process(Bytes meta) { return Trailer.process(meta); }
+    public int process(Bytes meta) {
+        return Trailer.process(meta);
+    }
 
-private Decoded decode(Bytes meta) {
+    private Decoded decode(Bytes meta) {
         int place = meta.hashCode() & (REMEMBERED - 1);
         Decoded decoded = remembered[place];
         if (decoded == null || !decoded.meta.equals(meta)) {

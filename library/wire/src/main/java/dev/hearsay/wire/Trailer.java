@@ -45,8 +45,8 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int GROUP_VERSION = 5;
     private static final int GROUP_BYTES = 8;
     private static final int PROCESS_VERSION = 6;
-private static final int PROCESS_BYTES = 4;
-private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
+    private static final int PROCESS_BYTES = 4;
+    private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
     public Trailer(Set<Capability> capabilities, int skipped) {
@@ -80,7 +80,7 @@ private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
             } else if (version != DATACENTER_VERSION
                     && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)
                     && (version != PROCESS_VERSION || end - body != PROCESS_BYTES)
-&& (version != GROUP_VERSION || end - body != GROUP_BYTES)) {
+                    && (version != GROUP_VERSION || end - body != GROUP_BYTES)) {
                 skipped++;
             }
             at = end;
@@ -95,28 +95,34 @@ private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
      * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
      */
     public static Bytes announceRestart(Bytes meta, int seconds) {
-        Bytes restarting = append(withoutProcess(meta), "the announcement of a restart", RESTART_VERSION, RESTART_BYTES, seconds);
-return announceProcess(restarting, process(meta)); }
+        Bytes restarting =
+                append(withoutProcess(meta), "the announcement of a restart", RESTART_VERSION, RESTART_BYTES, seconds);
+        return announceProcess(restarting, process(meta));
+    }
 
-/** Returns the metadata with the id of a process, or unchanged if the id is 0 or the tags leave no room for it. */
-public static Bytes announceProcess(Bytes meta, int process) {
-    return process == 0 || meta.length() + HEADER + PROCESS_BYTES > Limits.META_BYTES ? meta : append(meta, "the process id", PROCESS_VERSION, PROCESS_BYTES, process);
-}
+    /** Returns the metadata with the id of a process, or unchanged if the id is 0 or the tags leave no room for it. */
+    public static Bytes announceProcess(Bytes meta, int process) {
+        return process == 0 || meta.length() + HEADER + PROCESS_BYTES > Limits.META_BYTES
+                ? meta
+                : append(meta, "the process id", PROCESS_VERSION, PROCESS_BYTES, process);
+    }
 
-/** Returns the id of a member's process, or 0 if it announces none. Never throws. */
-public static int process(Bytes meta) {
-    int body = find(meta, PROCESS_VERSION, PROCESS_BYTES);
-    return body < 0 ? 0 : s32(meta, body);
-}
+    /** Returns the id of a member's process, or 0 if it announces none. Never throws. */
+    public static int process(Bytes meta) {
+        int body = find(meta, PROCESS_VERSION, PROCESS_BYTES);
+        return body < 0 ? 0 : s32(meta, body);
+    }
 
-/** Returns the metadata without the id of the process, which is the part that equal members have in common. */
-public static Bytes withoutProcess(Bytes meta) {
-    int body = find(meta, PROCESS_VERSION, PROCESS_BYTES);
-    if (body < 0) { return meta; }
-    byte[] all = meta.toArray();
-    System.arraycopy(all, body + PROCESS_BYTES, all, body - HEADER, all.length - body - PROCESS_BYTES);
-    return Bytes.adopt(Arrays.copyOf(all, all.length - HEADER - PROCESS_BYTES));
-}
+    /** Returns the metadata without the id of the process, which is the part that equal members have in common. */
+    public static Bytes withoutProcess(Bytes meta) {
+        int body = find(meta, PROCESS_VERSION, PROCESS_BYTES);
+        if (body < 0) {
+            return meta;
+        }
+        byte[] all = meta.toArray();
+        System.arraycopy(all, body + PROCESS_BYTES, all, body - HEADER, all.length - body - PROCESS_BYTES);
+        return Bytes.adopt(Arrays.copyOf(all, all.length - HEADER - PROCESS_BYTES));
+    }
 
     /**
      * Returns the metadata with a digest of the voters that the member names.

@@ -309,10 +309,13 @@ final class Digest implements Message.Receiver, StreamMessage.Receiver, Timer.Ha
 
     @Override
     public void onReconnectTick(long now, Outbox out) {
-        see(22, 0, 0); }
+        see(22, 0, 0);
+    }
 
-@Override
-public void onReconnectPing(long now, Outbox out) { see(22, 1, 0); }
+    @Override
+    public void onReconnectPing(long now, Outbox out) {
+        see(22, 1, 0);
+    }
 
     @Override
     public void onReapTick(long now, Outbox out) {

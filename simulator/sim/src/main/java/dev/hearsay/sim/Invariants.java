@@ -176,19 +176,30 @@ public final class Invariants {
         }
         boolean declaredDead = after.state() == MemberState.DEAD
                 && (before == null || before.state().live());
-        boolean excused = engine.now() <= excusedUntil[index] || engine.now() <= distrustedUntil[observer.index()];
-        if (declaredDead && subject.isUp() && !excused && !lacksHelpers(subject)) {
-            boolean forgiven = lossy()
-                    || engine.now() <= lossyUntil
-                    || engine.now() == readsOldAt[observer.index()]
-                    || !after.address().equals(subject.address());
-            if (!forgiven) {
+        if (declaredDead && isFalse(observer, subject)) {
+            if (forbidsVerdict(observer, subject) && after.address().equals(subject.address())) {
                 throw violated(observer, after.name() + " is up and reachable, but declared dead: " + after);
             }
             falseVerdicts++;
             long hold = after.damped() ? engine.config().flapMaxHoldNanos() : 0;
             verdicts.add(new Verdict(engine.now() + hold + grace, observer, subject, after));
         }
+    }
+
+    private boolean isFalse(SimNode observer, SimNode subject) {
+        return subject.isUp()
+                && engine.now() > excusedUntil[subject.index()]
+                && engine.now() > distrustedUntil[observer.index()]
+                && !lacksHelpers(subject);
+    }
+
+    /** Returns whether a verdict would be false, and not even allowed for a while. */
+    boolean forbidsVerdict(SimNode observer, SimNode subject) {
+        return !hostile
+                && isFalse(observer, subject)
+                && engine.now() > lossyUntil
+                && engine.now() != readsOldAt[observer.index()]
+                && !lossy();
     }
 
     /** Notes that a node is about to forget a member. */

@@ -433,6 +433,12 @@ public final class Simulation {
         return checked == null ? 0 : checked.falseVerdicts();
     }
 
+    /** Returns whether an invariant would break if one node declared the other failed at this moment. */
+    public boolean forbidsVerdict(SimNode observer, SimNode subject) {
+        Invariants checked = engine.invariants();
+        return checked != null && checked.forbidsVerdict(observer, subject);
+    }
+
     /** Returns the counters of the network and all nodes. */
     public Totals totals() {
         return engine.totals();

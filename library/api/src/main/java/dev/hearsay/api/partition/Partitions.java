@@ -1,6 +1,5 @@
 package dev.hearsay.api.partition;
 
-import java.util.function.BinaryOperator;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
@@ -13,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -196,7 +196,8 @@ public interface Partitions extends AutoCloseable {
         default <T> Builder onRelease(Codec<T> codec, IntFunction<T> action) {
             requireNonNull(codec, "codec is null");
             requireNonNull(action, "action is null");
-            return onRelease(partition -> codec.encode(action.apply(partition))); }
+            return onRelease(partition -> codec.encode(action.apply(partition)));
+        }
 
         /**
          * Merges two states of one partition, as after a split, and turns the handover on. Without it the older state
@@ -206,7 +207,9 @@ public interface Partitions extends AutoCloseable {
          * @param merge gets the older state first, and never an empty one. The two may share a past, so prefer a union
          *     to a sum. If it throws or returns null, the older state survives
          */
-        default Builder onConflict(BinaryOperator<byte[]> merge) { throw new UnsupportedOperationException("this builder cannot merge states"); }
+        default Builder onConflict(BinaryOperator<byte[]> merge) {
+            throw new UnsupportedOperationException("this builder cannot merge states");
+        }
 
         /** Like {@link #onConflict(BinaryOperator)}, with decoded states. */
         default <T> Builder onConflict(Codec<T> codec, BinaryOperator<T> merge) {

@@ -210,7 +210,6 @@ final class FlapDamping {
         }
     }
 
-
     /**
      * Handles a join intent, which shows that the member's return is a restart. The intent usually follows the return,
      * but may precede it.

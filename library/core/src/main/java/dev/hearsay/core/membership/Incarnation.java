@@ -35,5 +35,4 @@ public final class Incarnation {
         long next = newer(claimed, own) ? claimed + RESTARTED_AHEAD : own + 1;
         return next > MAX ? next - MAX : next;
     }
-
 }

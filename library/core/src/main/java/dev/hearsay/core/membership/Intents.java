@@ -50,18 +50,18 @@ public final class Intents {
     private final Map<String, Leaver> leavers = new HashMap<>();
 
     /** What is known of the process behind earlier incarnations; only members with ids that have renewed have an entry. */
-private final Map<String, Start> starts = new HashMap<>();
+    private final Map<String, Start> starts = new HashMap<>();
 
-private final Map<String, Waiting> waiting = new LinkedHashMap<>();
+    private final Map<String, Waiting> waiting = new LinkedHashMap<>();
     private final LamportClock clock;
 
     /** The protocol periods until the join intent is repeated; 0 if none is due. */
     private int repeatJoinIn;
 
     /** A member's process as it was first seen, and whether it replaced another one then. */
-private record Start(ProcessId first, boolean replaced) {}
+    private record Start(ProcessId first, boolean replaced) {}
 
-/** An incarnation that means to leave, and whether the intent named it. */
+    /** An incarnation that means to leave, and whether the intent named it. */
     private record Leaver(long incarnation, boolean named) {}
 
     /** An intent about a member that is not known yet, with the incarnation that leaves or {@link #UNBOUND}. */
@@ -270,20 +270,27 @@ private record Start(ProcessId first, boolean replaced) {}
     }
 
     /** Notes which process has announced a new incarnation. */
-void renewed(String node, ProcessId before, ProcessId process) {
-    if (!process.isAnnounced()) { starts.remove(node); }
-    else if (process.restartedSince(before)) { starts.put(node, new Start(process, true)); }
-    else { starts.putIfAbsent(node, new Start(before, false)); }
-}
+    void renewed(String node, ProcessId before, ProcessId process) {
+        if (!process.isAnnounced()) {
+            starts.remove(node);
+        } else if (process.restartedSince(before)) {
+            starts.put(node, new Start(process, true));
+        } else {
+            starts.putIfAbsent(node, new Start(before, false));
+        }
+    }
 
-/** Returns whether the member has restarted since it had that incarnation, which is all that an intent names. */
-private boolean restartedSince(Member member, long incarnation) {
-    Start start = starts.getOrDefault(member.name(), new Start(ProcessId.of(member.claim(), node.peers()), false));
-    return start.replaced() ? Incarnation.newer(start.first().incarnation(), incarnation) : start.first().restartedSince(new ProcessId(0, incarnation));
-}
+    /** Returns whether the member has restarted since it had that incarnation, which is all that an intent names. */
+    private boolean restartedSince(Member member, long incarnation) {
+        Start start = starts.getOrDefault(member.name(), new Start(ProcessId.of(member.claim(), node.peers()), false));
+        return start.replaced()
+                ? Incarnation.newer(start.first().incarnation(), incarnation)
+                : start.first().restartedSince(new ProcessId(0, incarnation));
+    }
 
-/** Forgets a member. */
-void forgotten(String node) { starts.remove(node);
+    /** Forgets a member. */
+    void forgotten(String node) {
+        starts.remove(node);
         statusTimes.remove(node);
         leavers.remove(node);
     }
@@ -346,7 +353,9 @@ void forgotten(String node) { starts.remove(node);
             return keepWaiting(intent.node(), new Waiting(intent.time(), UNBOUND));
         }
         statusTimes.put(member.name(), intent.time());
-        if (!ProcessId.of(member.claim(), node.peers()).isAnnounced()) { membership.damping.joined(member); }
+        if (!ProcessId.of(member.claim(), node.peers()).isAnnounced()) {
+            membership.damping.joined(member);
+        }
         if (isNamed(member.name(), member.incarnation())) {
             return true;
         }

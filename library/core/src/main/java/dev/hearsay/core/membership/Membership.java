@@ -225,10 +225,10 @@ public final class Membership {
             damping.joined(known);
         }
         ProcessId before = ProcessId.of(known.claim(), node.peers());
-ProcessId process = ProcessId.of(claim(news), node.peers());
-boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
-intents.renewed(known.name(), before, process);
-suspicions.refuted(known, restarted, now);
+        ProcessId process = ProcessId.of(claim(news), node.peers());
+        boolean restarted = known.claimed() == MemberState.LEFT || process.restartedSince(before);
+        intents.renewed(known.name(), before, process);
+        suspicions.refuted(known, restarted, now);
         boolean damped = damping.judge(known, restarted, table.live(), now);
         counters.add(Counter.MEMBERS_DAMPED, damped && !known.damped() ? 1 : 0);
         boolean leaving = intents.leaving(news.node(), news.incarnation());

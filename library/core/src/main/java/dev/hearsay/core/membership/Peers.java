@@ -41,6 +41,8 @@ public interface Peers {
         return "";
     }
 
-/** Returns the {@linkplain ProcessId number of the process} with that metadata; 0 for none. */
-default int process(Bytes meta) { return 0; }
+    /** Returns the {@linkplain ProcessId number of the process} with that metadata; 0 for none. */
+    default int process(Bytes meta) {
+        return 0;
+    }
 }

@@ -177,9 +177,12 @@ public final class AntiEntropy {
         if (failed == 0 || membership.leaving() || random.below(Math.max(1, table.live())) >= failed) {
             return;
         }
-        reconnect(table.at(table.live() + random.below(failed)), out); }
+        reconnect(table.at(table.live() + random.below(failed)), out);
+    }
 
-void reconnect(Member failed, Outbox out) { rejoin(NO_JOIN, failed.address(), true, out); }
+    void reconnect(Member failed, Outbox out) {
+        rejoin(NO_JOIN, failed.address(), true, out);
+    }
 
     /**
      * Answers a push/pull with the local list, and then merges the remote one. An incompatible node gets an answer too,

@@ -1,18 +1,19 @@
 package dev.hearsay.core.sync;
 
-import java.util.List;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Message;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Timer;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
-import java.util.Map;
+import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import java.util.ArrayList;
-import dev.hearsay.core.membership.MemberState;
 import java.util.HashMap;
-import dev.hearsay.core.membership.Membership;
-import dev.hearsay.core.Address;
-import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.Outbox;
-import dev.hearsay.core.Message;
-import dev.hearsay.core.Timer;
+import java.util.List;
+import java.util.Map;
+
 /**
  * Finds out within seconds that a failed member answers again, as after a split.
  *
@@ -80,10 +81,11 @@ public final class Reconnects {
             return;
         }
         List<Member> failed = sample();
-failed.sort((one, other) -> Long.compare(now - one.since(), now - other.since()));
+        failed.sort((one, other) -> Long.compare(now - one.since(), now - other.since()));
         long period = node.config().protocolPeriodNanos();
         long age = failed.isEmpty() ? 0 : now - failed.get(0).since();
-        out.schedule(period * Math.min(MAX_PAUSE_PERIODS, 1 + age / period / BACKOFF_PERIODS), new Timer.ReconnectPing());
+        out.schedule(
+                period * Math.min(MAX_PAUSE_PERIODS, 1 + age / period / BACKOFF_PERIODS), new Timer.ReconnectPing());
         // A node that is cut off suspects most of those that it lists as live.
         int side = Math.max(1, table.live() - membership.suspicions().size());
         if (node.random().below(side) >= CALLERS) {
@@ -93,7 +95,13 @@ failed.sort((one, other) -> Long.compare(now - one.since(), now - other.since())
             Member member = failed.remove(i == 0 ? 0 : node.random().below(failed.size()));
             int number = node.random().nextInt();
             pinged.put(number, member.name());
-            out.send(member.address(), new Message.Ping(number, member.name(), node.name(), membership.self().address()));
+            out.send(
+                    member.address(),
+                    new Message.Ping(
+                            number,
+                            member.name(),
+                            node.name(),
+                            membership.self().address()));
         }
     }
 
@@ -107,7 +115,7 @@ failed.sort((one, other) -> Long.compare(now - one.since(), now - other.since())
                 failed.add(member);
             }
         }
-        
+
         return failed;
     }
 
@@ -122,15 +130,17 @@ failed.sort((one, other) -> Long.compare(now - one.since(), now - other.since())
         return name != null;
     }
 
-/** Tells a pinger that it is listed as failed, so that it refutes. A compact ping names only an address. */
-public void onPing(Address from, Message.Ping ping, Outbox out) {
-    if (told >= MAX_PINGS || !isNeeded() || !ping.target().equals(node.name())) { return; }
-    Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
-    for (Member member : sample()) {
-        if (member.address().equals(pinger)) {
-            told++;
-            out.send(pinger, new Message.Suspect(member.name(), member.incarnation(), node.name()));
+    /** Tells a pinger that it is listed as failed, so that it refutes. A compact ping names only an address. */
+    public void onPing(Address from, Message.Ping ping, Outbox out) {
+        if (told >= MAX_PINGS || !isNeeded() || !ping.target().equals(node.name())) {
+            return;
+        }
+        Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
+        for (Member member : sample()) {
+            if (member.address().equals(pinger)) {
+                told++;
+                out.send(pinger, new Message.Suspect(member.name(), member.incarnation(), node.name()));
+            }
         }
     }
-}
 }

@@ -1,12 +1,12 @@
 package dev.hearsay.node.feature;
 
-import dev.hearsay.core.Node;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Node;
 import dev.hearsay.core.SerfConfig;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.runtime.Voters;
@@ -52,10 +52,15 @@ public record NodeSetup(
      *
      * @throws IllegalArgumentException if they do not fit
      */
-    public Bytes meta(Map<String, String> tags) { return Trailer.announceDatacenter(
+    public Bytes meta(Map<String, String> tags) {
+        return Trailer.announceDatacenter(
                 voters.announce(Tags.encode(tags, Capability.ours(config, state))), datacenter);
-}
+    }
 
-/** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */
-public Bytes withProcess(Bytes meta, Node node) { return bare ? meta : Trailer.announceProcess(meta, ProcessId.ofReplica(node.state().replica())); }
+    /** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */
+    public Bytes withProcess(Bytes meta, Node node) {
+        return bare
+                ? meta
+                : Trailer.announceProcess(meta, ProcessId.ofReplica(node.state().replica()));
+    }
 }

@@ -1,11 +1,11 @@
 package dev.hearsay.node.lease;
 
-import dev.hearsay.core.membership.ProcessId;
 import static dev.hearsay.node.lease.Time.MILLISECOND;
 import static dev.hearsay.node.lease.Time.SECOND;
 
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.lease.ClaimTable.Entry;
 import dev.hearsay.node.lease.LeaseMessage.Answer;
 import dev.hearsay.node.lease.LeaseMessage.Ask;
@@ -429,7 +429,7 @@ final class Claimant {
         repairDue = false;
         for (String member : List.copyOf(acquainted.keySet())) {
             ProcessId process = roster.process(member);
-ProcessId before = acquainted.put(member, process);
+            ProcessId before = acquainted.put(member, process);
             boolean restarted = before != null && !before.isSame(process);
             if ((brokenLinks.remove(member) || restarted) && members.contains(member)) {
                 sync(member, true, now, out);

@@ -1,7 +1,5 @@
 package dev.hearsay.node.lease;
 
-import dev.hearsay.node.runtime.ApiConversion;
-import dev.hearsay.core.membership.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -17,10 +15,12 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -582,7 +582,9 @@ public final class NodeLeases implements Leases, HandsOver {
     /** The protocol's view of the node. */
     private final class Output implements LeaseOutbox, Claimant.Roster {
         @Override
-        public ProcessId process(String name) { return ApiConversion.process(loop.member(name)); }
+        public ProcessId process(String name) {
+            return ApiConversion.process(loop.member(name));
+        }
 
         @Override
         public boolean joining() {

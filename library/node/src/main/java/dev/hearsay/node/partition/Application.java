@@ -1,18 +1,20 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
-import dev.hearsay.node.callback.ListenerQueue;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
-import static java.util.Objects.requireNonNull;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
-import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Calls the application's side of a handover on its executor, in order. Runs on the loop. */
 final class Application {
     private final Host host;
@@ -27,7 +29,6 @@ final class Application {
      * limits on requests bound the rest.
      */
     private final ListenerQueue<Call> calls;
-
 
     private static final class Work {
         /** Completes when {@code onRelease} may run. */
@@ -52,20 +53,24 @@ final class Application {
         }
     }
 
-    Application(Host host, HandoverSettings settings, HandoverLog log) {this.log = log;
+    Application(Host host, HandoverSettings settings, HandoverLog log) {
+        this.log = log;
         this.host = host;
         this.settings = settings;
         this.calls = new ListenerQueue<>(
                 call -> call.action().run(), call -> 1, Long.MAX_VALUE, host.callbacks(), new AtomicLong(), () -> {});
     }
 
-
     /** See {@link HandoverOutbox#acquire}. */
     void acquire(int partition, List<byte[]> states) {
         work.put(partition, new Work());
         AtomicReference<byte[]> ours = new AtomicReference<>(states.isEmpty() ? Slot.NO_STATE : states.get(0));
         states.stream().skip(1).filter(theirs -> theirs.length > 0).forEach(theirs -> merge(partition, ours, theirs));
-        calls.offer(new Call("onAcquire", partition, () -> settings.onAcquire().accept(partition, requireNonNull(ours.get())), () -> {}));
+        calls.offer(new Call(
+                "onAcquire",
+                partition,
+                () -> settings.onAcquire().accept(partition, requireNonNull(ours.get())),
+                () -> {}));
     }
 
     private void merge(int partition, AtomicReference<byte[]> ours, byte[] theirs) {
@@ -78,7 +83,10 @@ final class Application {
         Runnable call = () -> {
             try {
                 byte[] state = requireNonNull(ours.get());
-                ours.set(state.length == 0 ? theirs : requireNonNull(onConflict.apply(state, theirs), "onConflict returned null"));
+                ours.set(
+                        state.length == 0
+                                ? theirs
+                                : requireNonNull(onConflict.apply(state, theirs), "onConflict returned null"));
                 log.merged();
             } catch (RuntimeException | Error e) {
                 failed.run();
@@ -137,14 +145,19 @@ final class Application {
         return state;
     }
 
-
     /** Returns the partitions whose {@code onRelease} has yet to return. */
-    List<Integer> partitions() { return List.copyOf(work.keySet()); }
+    List<Integer> partitions() {
+        return List.copyOf(work.keySet());
+    }
 
     /** Takes over the releases that an earlier handover on this node has begun. */
-    void succeed(Application earlier) { work.putAll(earlier.work); }
+    void succeed(Application earlier) {
+        work.putAll(earlier.work);
+    }
 
-    void onReleased(int partition) { work.remove(partition); }
+    void onReleased(int partition) {
+        work.remove(partition);
+    }
 
     private static byte[] check(byte[] state) {
         requireNonNull(state, "onRelease returned null: return an empty array for no state");
@@ -154,5 +167,4 @@ final class Application {
         }
         return state;
     }
-
 }

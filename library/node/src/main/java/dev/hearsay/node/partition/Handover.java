@@ -1,25 +1,27 @@
 package dev.hearsay.node.partition;
 
-import java.util.TreeMap;
-import dev.hearsay.core.Prng;
-import java.util.EnumMap;
-import java.util.Map;
-import dev.hearsay.api.ClusterMember;
-import java.util.stream.Collectors;
-import dev.hearsay.api.partition.PartitionMap;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.List;
-import dev.hearsay.node.partition.Slot.State;
 import static java.util.Objects.requireNonNull;
-import dev.hearsay.node.partition.Transfers.Transfer;
-import dev.hearsay.node.partition.HandoverOutbox.Timer;
-import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
-import dev.hearsay.node.partition.HandoverOutbox.Question;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Prng;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.partition.HandoverOutbox.Question;
+import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.HandoverOutbox.Timer;
 import dev.hearsay.node.partition.Inventory.Item;
+import dev.hearsay.node.partition.Slot.State;
+import dev.hearsay.node.partition.Transfers.Transfer;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The state machine that makes a node hold exactly the partitions that it owns. {@link Slot} lists the states of a
  * partition, and {@link Roster} those of a peer. The driver calls {@link #beforeInput} and {@link #afterInput} around
@@ -62,7 +64,11 @@ final class Handover {
      * RUNNING becomes LEAVING with {@link #leave}. Both become STOPPED when nothing is left to give, when the time is up,
      * or when the node stops or announces a restart.
      */
-    private enum Phase { RUNNING, LEAVING, STOPPED }
+    private enum Phase {
+        RUNNING,
+        LEAVING,
+        STOPPED
+    }
 
     private final String self;
     private final int salt;
@@ -108,17 +114,25 @@ final class Handover {
 
     /** Takes the steps that the input has made possible. */
     void afterInput() {
-        if (survey != null && survey.advance(roster, questions, now.nanos)) { conclude(survey); }
-        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir()))) { stop(Discard.NO_HEIR); }
-        
+        if (survey != null && survey.advance(roster, questions, now.nanos)) {
+            conclude(survey);
+        }
+        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir()))) {
+            stop(Discard.NO_HEIR);
+        }
+
         questions.begin(question -> out.ask(question, new Inventory(map, self, question.items())));
         transfers.begin(transfer -> out.take(transfer, new Inventory(map, self, List.of(transfer.copy.item()))));
-if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
+        if (phase == Phase.STOPPED && slots.isEmpty()) {
+            out.ended();
+        }
     }
 
     /** The members have changed, and perhaps the map. */
     void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage) {
-        if (phase == Phase.STOPPED) { return; }
+        if (phase == Phase.STOPPED) {
+            return;
+        }
         List<String> silent = roster.in(Roster.State.SILENT);
         boolean changed = stage != arrival || next.version() != map.version() || timers.isEmpty();
         roster.follow(next, members, now.nanos);
@@ -130,7 +144,9 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         arrival = stage;
         List<String> stillSilent = roster.in(Roster.State.SILENT);
         stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::checkGone);
-        if (changed || !stillSilent.equals(silent)) { restart(); }
+        if (changed || !stillSilent.equals(silent)) {
+            restart();
+        }
         reportAbsentOwners();
     }
 
@@ -158,7 +174,8 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
     }
 
     private void check() {
-        for (String member : roster.inSince(Roster.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
+        for (String member : roster.inSince(
+                Roster.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
             out.failedOver(member);
             roster.endSilence(member, Roster.State.EXPIRED);
             restart();
@@ -168,19 +185,29 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         silent.forEach(out::checkGone);
         boolean greeted = greet();
         reportAbsentOwners();
-        if (!transfers.sources().isEmpty()) { report("states from " + transfers.sources() + " are still on their way, or in onRelease"); }
-        wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
+        if (!transfers.sources().isEmpty()) {
+            report("states from " + transfers.sources() + " are still on their way, or in onRelease");
+        }
+        wake(
+                Timer.Kind.CHECK,
+                roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
     }
 
     /** Asks the peers that are not known to run the handover. Returns whether there are any. */
     private boolean greet() {
-        List<String> unknown = roster.running().stream().filter(member -> !roster.is(member, Roster.State.PRESENT)).toList();
+        List<String> unknown = roster.running().stream()
+                .filter(member -> !roster.is(member, Roster.State.PRESENT))
+                .toList();
         unknown.forEach(member -> questions.add(Purpose.GREETING, member, List.of()));
         return !unknown.isEmpty();
     }
 
     private void reportAbsentOwners() {
-        out.absentOwners(roster.inSince(Roster.State.ABSENT, now.nanos - PATIENCE_NANOS).stream().filter(roster::inMap).toList(), map);
+        out.absentOwners(
+                roster.inSince(Roster.State.ABSENT, now.nanos - PATIENCE_NANOS).stream()
+                        .filter(roster::inMap)
+                        .toList(),
+                map);
     }
 
     void onGone(String member) {
@@ -192,7 +219,9 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
 
     // ---- attempts
 
-    private boolean owns(int partition) { return map.owns(self, partition); }
+    private boolean owns(int partition) {
+        return map.owns(self, partition);
+    }
 
     private void cancel() {
         survey = null;
@@ -201,7 +230,9 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         timers.remove(Timer.Kind.RETRY);
         for (Slot slot : slots.values()) {
             slot.cancel();
-            if (!owns(slot.partition) || phase != Phase.RUNNING) { slot.transfers.clear(); }
+            if (!owns(slot.partition) || phase != Phase.RUNNING) {
+                slot.transfers.clear();
+            }
         }
         slots.values().removeIf(slot -> !slot.hasCopy() && slot.transfers.isEmpty());
     }
@@ -221,14 +252,18 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
     }
 
     private void report(String obstacle) {
-        if (now.nanos - restartedAt > PATIENCE_NANOS) { out.stalled(obstacle); }
+        if (now.nanos - restartedAt > PATIENCE_NANOS) {
+            out.stalled(obstacle);
+        }
     }
 
     /** Asks for the partitions that this node lacks, and offers those that it should not have. */
     private void attempt() {
         if (phase == Phase.RUNNING && arrival != Arrival.Stage.HELD) {
-            List<Slot> wanted = map.ownedBy(self).stream().map(partition -> slots.computeIfAbsent(partition, Slot::new))
-                    .filter(slot -> slot.is(State.NONE) || slot.is(State.RELEASED)).toList();
+            List<Slot> wanted = map.ownedBy(self).stream()
+                    .map(partition -> slots.computeIfAbsent(partition, Slot::new))
+                    .filter(slot -> slot.is(State.NONE) || slot.is(State.RELEASED))
+                    .toList();
             if (!wanted.isEmpty() && survey == null) {
                 survey = new Survey(wanted, now.nanos);
             } else if (!wanted.isEmpty()) {
@@ -241,15 +276,19 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
             greet();
             return;
         }
-        slots.values().stream().filter(slot -> !owns(slot.partition)).map(Slot::item)
-                .collect(Collectors.groupingBy(item -> map.ownersOf(item.partition()).get(0), TreeMap::new, Collectors.toList()))
+        slots.values().stream()
+                .filter(slot -> !owns(slot.partition))
+                .map(Slot::item)
+                .collect(Collectors.groupingBy(
+                        item -> map.ownersOf(item.partition()).get(0), TreeMap::new, Collectors.toList()))
                 .forEach((owner, items) -> questions.add(Purpose.OFFER, owner, items));
     }
 
     void onAnswer(Question question, Inventory theirs) {
         String member = question.member();
         roster.onAnswer(member);
-        Optional<String> unknown = theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
+        Optional<String> unknown =
+                theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
         if (theirs.keyspace() != Inventory.keyspace(map)) {
             onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
         } else if (unknown.isPresent()) {
@@ -274,7 +313,8 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         } else if (current && question.purpose() == Purpose.OFFER) {
             dropReplaced(theirs);
             if (question.items().stream().anyMatch(item -> slots.containsKey(item.partition()))) {
-                retry(question.member() + " has not acquired its partitions: it must have onAcquire and reach all members");
+                retry(question.member()
+                        + " has not acquired its partitions: it must have onAcquire and reach all members");
             }
         }
     }
@@ -291,9 +331,13 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
     private void dropReplaced(Inventory owners) {
         for (Item theirs : owners.items()) {
             Slot slot = slots.get(theirs.partition());
-            if (slot == null || owns(slot.partition) || !theirs.active() || !theirs.reserved()) { continue; }
+            if (slot == null || owns(slot.partition) || !theirs.active() || !theirs.reserved()) {
+                continue;
+            }
             Item ours = slot.item();
-            if (owners.settlesConflicts() ? theirs.history().replaces(ours.history()) : !ours.lineage().beats(theirs.lineage())) {
+            if (owners.settlesConflicts()
+                    ? theirs.history().replaces(ours.history())
+                    : !ours.lineage().beats(theirs.lineage())) {
                 releaseOrDrop(slot, ours.given() ? null : Discard.CONFLICT);
             }
         }
@@ -309,19 +353,29 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
 
     private void conclude(Survey over) {
         survey = null;
-        boolean knowsAll = arrival == Arrival.Stage.ARRIVED && roster.in(Roster.State.SILENT).isEmpty();
+        boolean knowsAll = arrival == Arrival.Stage.ARRIVED
+                && roster.in(Roster.State.SILENT).isEmpty();
         Map<String, List<Item>> yields = new TreeMap<>();
         for (Slot slot : over.slots.values()) {
-            String obstacle = slot.answers.stream().filter(copy -> copy.item().reserved()).map(copy -> otherMap(copy.member())).findFirst().orElse(over.failure);
+            String obstacle = slot.answers.stream()
+                    .filter(copy -> copy.item().reserved())
+                    .map(copy -> otherMap(copy.member()))
+                    .findFirst()
+                    .orElse(over.failure);
             if (obstacle == null && (slot.foundHolder() || (knowsAll && over.outOfReach.isEmpty()))) {
                 slot.take().forEach(transfers::add);
-                slot.yields().forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>()).add(copy.item()));
+                slot.yields()
+                        .forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>())
+                                .add(copy.item()));
                 slot.acquireIfComplete(now, salt, out);
             } else {
                 slot.cancel();
                 // An arrival and the end of a silence restart the handover by themselves.
                 if (obstacle != null || knowsAll) {
-                    retry(obstacle != null ? obstacle : over.outOfReach + " may still hold partitions, and cannot be asked");
+                    retry(
+                            obstacle != null
+                                    ? obstacle
+                                    : over.outOfReach + " may still hold partitions, and cannot be asked");
                 }
             }
         }
@@ -340,7 +394,9 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
     /** @param failure null if the member has refused */
     void onNotTaken(Transfer transfer, @Nullable String failure) {
         end(transfer).ifPresent(slot -> {
-            if (failure == null) { slot.transfers.remove(transfer); }
+            if (failure == null) {
+                slot.transfers.remove(transfer);
+            }
             if (slot.is(State.TAKING)) {
                 slot.cancel();
                 retry(failure == null ? otherMap(transfer.copy.member()) : failure);
@@ -351,7 +407,8 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
     /** Returns the slot that still wants the transfer. */
     private Optional<Slot> end(Transfer transfer) {
         transfers.onEnd(transfer);
-        return Optional.ofNullable(slots.get(transfer.copy.item().partition())).filter(slot -> slot.transfers.contains(transfer));
+        return Optional.ofNullable(slots.get(transfer.copy.item().partition()))
+                .filter(slot -> slot.transfers.contains(transfer));
     }
 
     void onReleased(int partition, byte[] state) {
@@ -373,32 +430,46 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         }
         if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.
-            return new Inventory(map, self, asked.items().stream().map(item -> Item.none(item.partition()).reserve()).toList());
+            return new Inventory(
+                    map,
+                    self,
+                    asked.items().stream()
+                            .map(item -> Item.none(item.partition()).reserve())
+                            .toList());
         }
         List<String> silent = roster.in(Roster.State.SILENT);
         roster.onAsked(from, now.nanos);
         reportAbsentOwners();
-        if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) { restart(); }
+        if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
+            restart();
+        }
         List<Item> items = new ArrayList<>();
         for (Item theirs : asked.items()) {
             int partition = theirs.partition();
             Slot slot = slots.get(partition);
-            if (slot != null && roster.isRunning(from)) { compare(slot, theirs); }
+            if (slot != null && roster.isRunning(from)) {
+                compare(slot, theirs);
+            }
             Item ours = slot == null ? Item.none(partition) : slot.item();
             // A release without a failover delay does not wait by itself, but it respects a reservation.
-            if (owns(partition) || (asked.sender().isEmpty() && !silent.contains(from) && roster.silentMemberOwned(partition))) {
+            if (owns(partition)
+                    || (asked.sender().isEmpty() && !silent.contains(from) && roster.silentMemberOwned(partition))) {
                 items.add(ours.reserve());
             } else if (slot != null) {
                 items.add(ours);
             }
         }
-        List<String> peers = roster.running().stream().filter(peer -> asked.version() != map.version() || !roster.inMap(peer)).toList();
+        List<String> peers = roster.running().stream()
+                .filter(peer -> asked.version() != map.version() || !roster.inMap(peer))
+                .toList();
         return new Inventory(asked.keyspace(), map.version(), items, peers, self, silent, true);
     }
 
     private void compare(Slot slot, Item theirs) {
         if (!owns(slot.partition)) {
-            if (theirs.active() && theirs.lineage().beats(slot.item().lineage())) { slot.release(out); }
+            if (theirs.active() && theirs.lineage().beats(slot.item().lineage())) {
+                slot.release(out);
+            }
         } else if (slot.is(State.ACTIVE)) {
             slot.meet(theirs, settings.onConflict() != null, out);
         } else if (theirs.active()) {
@@ -409,26 +480,40 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
 
     /** Returns false to refuse a take. Otherwise {@link HandoverOutbox#give} answers it. */
     boolean onTake(long request, String from, Inventory wanted) {
-        Slot slot = wanted.keyspace() == Inventory.keyspace(map) && wanted.items().size() == 1 ? slots.get(wanted.items().get(0).partition()) : null;
-        return slot != null && !owns(slot.partition) && slot.give(request, from, wanted.items().get(0), out);
+        Slot slot =
+                wanted.keyspace() == Inventory.keyspace(map) && wanted.items().size() == 1
+                        ? slots.get(wanted.items().get(0).partition())
+                        : null;
+        return slot != null
+                && !owns(slot.partition)
+                && slot.give(request, from, wanted.items().get(0), out);
     }
 
-    PartitionMap map() { return map; }
+    PartitionMap map() {
+        return map;
+    }
 
-    boolean holds(int partition) { return slots.containsKey(partition) && slots.get(partition).is(State.ACTIVE); }
+    boolean holds(int partition) {
+        return slots.containsKey(partition) && slots.get(partition).is(State.ACTIVE);
+    }
 
     /** Returns a better member to ask for a partition that this node does not hold. */
     Optional<String> likelyHolder(int partition) {
         Slot slot = slots.get(partition);
         return slot != null && owns(partition)
-                ? slot.answers.stream().filter(copy -> copy.item().active()).map(Slot.Copy::member).findFirst()
+                ? slot.answers.stream()
+                        .filter(copy -> copy.item().active())
+                        .map(Slot.Copy::member)
+                        .findFirst()
                 : map.ownersOf(partition).stream().findFirst();
     }
 
     // ---- the end
 
     /** Returns whether it has begun to leave, or has stopped. */
-    boolean ending() { return phase != Phase.RUNNING; }
+    boolean ending() {
+        return phase != Phase.RUNNING;
+    }
 
     /** Acquires nothing more, and stops when others have this node's partitions or when the time is up. */
     void leave(long nanos) {
@@ -460,7 +545,9 @@ if (phase == Phase.STOPPED && slots.isEmpty()) { out.ended(); }
         boolean fits = Inventory.keyspace(earlier.map) == Inventory.keyspace(map);
         earlier.leave(0);
         earlier.releaseAll();
-        if (fits) { earlier.slots.forEach((partition, slot) -> slots.put(partition, slot.inherit())); }
+        if (fits) {
+            earlier.slots.forEach((partition, slot) -> slots.put(partition, slot.inherit()));
+        }
         earlier.stop(fits ? null : Discard.STOPPED);
         return fits;
     }

@@ -1,17 +1,19 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import java.util.function.Consumer;
-import java.util.concurrent.CompletableFuture;
-import java.util.Map;
-import dev.hearsay.node.callback.Promises;
-import java.util.HashMap;
-import java.util.Arrays;
-import dev.hearsay.api.partition.PartitionMap;
-import java.util.concurrent.TimeUnit;
 import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.message.Request;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.runtime.Counters;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
 /** Connects a {@link Handover} to the node's requests, timers and application. Runs on the loop, unless stated otherwise. */
 final class HandoverDriver implements HandoverOutbox {
     /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
@@ -36,9 +38,13 @@ final class HandoverDriver implements HandoverOutbox {
         this.machine = new Handover(host.name(), settings, map, now(), this);
     }
 
-    private Handover.Time now() { return new Handover.Time(host.loop().nanoTime(), host.context().poolMillis()); }
+    private Handover.Time now() {
+        return new Handover.Time(host.loop().nanoTime(), host.context().poolMillis());
+    }
 
-    private InventoryCodec codec() { return new InventoryCodec(host.loop().nanoTime(), host.context().poolMillis()); }
+    private InventoryCodec codec() {
+        return new InventoryCodec(host.loop().nanoTime(), host.context().poolMillis());
+    }
 
     private void input(Runnable input) {
         machine.beforeInput(now());
@@ -49,7 +55,9 @@ final class HandoverDriver implements HandoverOutbox {
     // ---- inputs
 
     /** Any thread. */
-    List<String> warnings() { return log.warnings(); }
+    List<String> warnings() {
+        return log.warnings();
+    }
 
     /** Takes the place of a closed handover with the same name, which may not have finished. */
     void succeed(HandoverDriver earlier) {
@@ -62,7 +70,9 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     void follow(PartitionMap map, Arrival.Stage stage) {
-        if (host.members().self().restarting()) { stop(); }
+        if (host.members().self().restarting()) {
+            stop();
+        }
         input(() -> machine.follow(map, host.members().all(), stage));
     }
 
@@ -91,16 +101,22 @@ final class HandoverDriver implements HandoverOutbox {
         KeyCall call = KeyCall.decode(request.payload());
         int partition = machine.map().partition(call.key());
         if (!machine.holds(partition)) {
-            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(machine.likelyHolder(partition).orElse("")));
+            return CompletableFuture.completedFuture(KeyCall.Outcome.ELSEWHERE.reply(
+                    machine.likelyHolder(partition).orElse("")));
         }
         KeyCall.Handler<?, ?> handler = settings.handlers().get(call.name());
-        return handler == null ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
+        return handler == null
+                ? CompletableFuture.completedFuture(KeyCall.Outcome.NO_HANDLER.reply(""))
                 : application.serve(partition, () -> handler.handle(call, partition, request));
     }
 
-    static long longestLeaveNanos(HandoverSettings settings) { return settings.leaveTimeout().toNanos() + LAST_RELEASES_NANOS; }
+    static long longestLeaveNanos(HandoverSettings settings) {
+        return settings.leaveTimeout().toNanos() + LAST_RELEASES_NANOS;
+    }
 
-    boolean ending() { return machine.ending(); }
+    boolean ending() {
+        return machine.ending();
+    }
 
     /** Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up. */
     CompletableFuture<Void> leave(long atMostNanos) {
@@ -115,7 +131,9 @@ final class HandoverDriver implements HandoverOutbox {
         return leave(Long.MAX_VALUE);
     }
 
-    void stop() { input(() -> machine.stop(Discard.STOPPED)); }
+    void stop() {
+        input(() -> machine.stop(Discard.STOPPED));
+    }
 
     /** The node has stopped. Completes when the last {@code onRelease} has returned, or after a few seconds. */
     CompletableFuture<Void> onNodeStopped() {
@@ -136,17 +154,25 @@ final class HandoverDriver implements HandoverOutbox {
 
     /** Makes an input of an outcome. It runs as a task of its own, because a future would swallow what it throws. */
     private <T> void inputAfter(CompletableFuture<T> future, Consumer<T> onValue, Consumer<Throwable> onFailure) {
-        var unused = future.whenComplete((value, failure) -> host.loop().execute(
-                () -> input(failure == null ? () -> onValue.accept(value) : () -> onFailure.accept(Promises.cause(failure)))));
+        var unused = future.whenComplete((value, failure) -> host.loop()
+                .execute(() -> input(
+                        failure == null
+                                ? () -> onValue.accept(value)
+                                : () -> onFailure.accept(Promises.cause(failure)))));
     }
 
     @Override
     public void ask(Question question, Inventory inventory) {
         inputAfter(
-                routes.request(question.member(), Routes.INVENTORY + settings.name(), codec().encode(inventory)).thenApply(reply -> codec().decode(reply)),
+                routes.request(question.member(), Routes.INVENTORY + settings.name(), codec().encode(inventory))
+                        .thenApply(reply -> codec().decode(reply)),
                 answer -> machine.onAnswer(question, answer),
                 failure -> {
-                    if (Routes.absent(failure)) { machine.onNoHandler(question); } else { machine.onUnanswered(question, String.valueOf(failure.getMessage())); }
+                    if (Routes.absent(failure)) {
+                        machine.onNoHandler(question);
+                    } else {
+                        machine.onUnanswered(question, String.valueOf(failure.getMessage()));
+                    }
                 });
     }
 
@@ -155,7 +181,11 @@ final class HandoverDriver implements HandoverOutbox {
         inputAfter(
                 routes.request(transfer.copy.member(), Routes.TAKE + settings.name(), codec().encode(wanted)),
                 reply -> {
-                    if (reply.length == 0) { machine.onNotTaken(transfer, null); } else { machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length)); }
+                    if (reply.length == 0) {
+                        machine.onNotTaken(transfer, null);
+                    } else {
+                        machine.onTaken(transfer, Arrays.copyOfRange(reply, 1, reply.length));
+                    }
                 },
                 failure -> machine.onNotTaken(transfer, String.valueOf(failure.getMessage())));
     }
@@ -169,11 +199,14 @@ final class HandoverDriver implements HandoverOutbox {
     public void give(long request, byte[] state, boolean repeated) {
         CompletableFuture<byte[]> reply = requireNonNull(takes.remove(request));
         byte[] grant = Texts.tagged(1, state);
-        var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant)).thenAccept(reply::complete);
+        var unused = (repeated ? routes.inTurn(grant) : CompletableFuture.completedFuture(grant))
+                .thenAccept(reply::complete);
     }
 
     @Override
-    public void acquire(int partition, List<byte[]> states) { application.acquire(partition, states); }
+    public void acquire(int partition, List<byte[]> states) {
+        application.acquire(partition, states);
+    }
 
     @Override
     public void release(int partition) {
@@ -186,17 +219,25 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void discarded(int partition, byte[] state, Discard why) {
-        if (state.length > 0) { log.discarded(partition, why); }
+        if (state.length > 0) {
+            log.discarded(partition, why);
+        }
     }
 
     @Override
-    public void failedOver(String member) { log.failedOver(member); }
+    public void failedOver(String member) {
+        log.failedOver(member);
+    }
 
     @Override
-    public void stalled(String obstacle) { log.stalled(obstacle); }
+    public void stalled(String obstacle) {
+        log.stalled(obstacle);
+    }
 
     @Override
-    public void absentOwners(List<String> members, PartitionMap map) { log.absentOwners(members, map); }
+    public void absentOwners(List<String> members, PartitionMap map) {
+        log.absentOwners(members, map);
+    }
 
     @Override
     public void ended() {
@@ -206,6 +247,9 @@ final class HandoverDriver implements HandoverOutbox {
 
     @Override
     public void schedule(Timer timer) {
-        host.loop().schedule(() -> input(() -> machine.onTimer(timer)), Math.max(0, timer.at() - host.loop().nanoTime()));
+        host.loop()
+                .schedule(
+                        () -> input(() -> machine.onTimer(timer)),
+                        Math.max(0, timer.at() - host.loop().nanoTime()));
     }
 }

@@ -1,17 +1,18 @@
 package dev.hearsay.node.partition;
 
-import org.slf4j.LoggerFactory;
-import java.util.List;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.ArrayList;
-import dev.hearsay.node.runtime.LogLimit;
-import org.slf4j.Logger;
 import dev.hearsay.api.partition.PartitionMap;
-import java.util.stream.Collectors;
-import java.util.concurrent.TimeUnit;
-import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.runtime.Counters;
+import dev.hearsay.node.runtime.LogLimit;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** Tells the operator what a handover loses or waits for. Runs on the loop, unless stated otherwise. */
 final class HandoverLog {
     private static final Logger log = LoggerFactory.getLogger(Handover.class);
@@ -21,7 +22,10 @@ final class HandoverLog {
     private static final long BATCH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The figures of all handovers of a node. */
-    enum Count { PARTITION_STATES_DISCARDED, PARTITION_STATES_MERGED }
+    enum Count {
+        PARTITION_STATES_DISCARDED,
+        PARTITION_STATES_MERGED
+    }
 
     private final Host host;
     private final HandoverSettings settings;
@@ -37,40 +41,70 @@ final class HandoverLog {
     }
 
     /** Any thread. */
-    List<String> warnings() { return warnings; }
+    List<String> warnings() {
+        return warnings;
+    }
 
     /** Any thread. */
-    void merged() { counters.add(Count.PARTITION_STATES_MERGED, 1); }
+    void merged() {
+        counters.add(Count.PARTITION_STATES_MERGED, 1);
+    }
 
     void discarded(int partition, Discard why) {
         counters.add(Count.PARTITION_STATES_DISCARDED, 1);
-        if (discards.isEmpty()) { host.loop().schedule(this::flush, BATCH_NANOS); }
+        if (discards.isEmpty()) {
+            host.loop().schedule(this::flush, BATCH_NANOS);
+        }
         discards.computeIfAbsent(why, any -> new ArrayList<>()).add(partition);
     }
 
     void flush() {
-        discards.forEach((why, partitions) -> log.warn("{}: discards the state of {} partitions of '{}' ({}): {}", host.name(), partitions.size(), settings.name(), some(partitions), why.reason));
+        discards.forEach((why, partitions) -> log.warn(
+                "{}: discards the state of {} partitions of '{}' ({}): {}",
+                host.name(),
+                partitions.size(),
+                settings.name(),
+                some(partitions),
+                why.reason));
         discards.clear();
     }
 
     void failedOver(String member) {
-        log.info("{}: {} has been silent for the failoverDelay of {} ms. Its partitions of '{}' start without state", host.name(), member, settings.failoverDelay().toMillis(), settings.name());
+        log.info(
+                "{}: {} has been silent for the failoverDelay of {} ms. Its partitions of '{}' start without state",
+                host.name(),
+                member,
+                settings.failoverDelay().toMillis(),
+                settings.name());
     }
 
     void stalled(String obstacle) {
-        if (obstacles.pass(host.loop().nanoTime())) { log.warn("{}: the handover of partitions '{}' waits: {}", host.name(), settings.name(), obstacle); }
+        if (obstacles.pass(host.loop().nanoTime())) {
+            log.warn("{}: the handover of partitions '{}' waits: {}", host.name(), settings.name(), obstacle);
+        }
     }
 
     void releasesOverdue(int partitions, long nanos) {
         flush();
-        log.warn("{}: stops waiting for onRelease of {} partitions of '{}' after {} ms", host.name(), partitions, settings.name(), TimeUnit.NANOSECONDS.toMillis(nanos));
+        log.warn(
+                "{}: stops waiting for onRelease of {} partitions of '{}' after {} ms",
+                host.name(),
+                partitions,
+                settings.name(),
+                TimeUnit.NANOSECONDS.toMillis(nanos));
     }
 
     void absentOwners(List<String> members, PartitionMap map) {
-        int owned = members.stream().mapToInt(member -> map.ownedBy(member).size()).sum();
-        List<String> next = members.isEmpty() ? List.of() : List.of(owned + " of " + map.count() + " partitions belong to members that run no handover '" + settings.name() + "': " + some(members)
-                + ". Select the members that do with among(...) or amongService(...)");
-        if (!next.isEmpty() && !next.equals(warnings)) { log.warn("{}: {}", host.name(), next.get(0)); }
+        int owned =
+                members.stream().mapToInt(member -> map.ownedBy(member).size()).sum();
+        List<String> next = members.isEmpty()
+                ? List.of()
+                : List.of(owned + " of " + map.count() + " partitions belong to members that run no handover '"
+                        + settings.name() + "': " + some(members)
+                        + ". Select the members that do with among(...) or amongService(...)");
+        if (!next.isEmpty() && !next.equals(warnings)) {
+            log.warn("{}: {}", host.name(), next.get(0));
+        }
         warnings = next;
     }
 

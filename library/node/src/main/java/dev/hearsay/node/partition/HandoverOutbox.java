@@ -1,13 +1,18 @@
 package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
-import java.util.List;
 import dev.hearsay.node.partition.Inventory.Item;
+import java.util.List;
+
 /** All that a {@link Handover} does to the world. Only {@link #ended} may call back before it has returned. */
 interface HandoverOutbox {
     /** A timer is stale unless the handover still waits for that time. */
     record Timer(Kind kind, long at) {
-        enum Kind { RETRY, CHECK, LEAVE }
+        enum Kind {
+            RETRY,
+            CHECK,
+            LEAVE
+        }
     }
 
     /** An inventory for another member. The number tells equal ones apart. */
@@ -34,7 +39,9 @@ interface HandoverOutbox {
 
         final String reason;
 
-        Discard(String reason) { this.reason = reason; }
+        Discard(String reason) {
+            this.reason = reason;
+        }
     }
 
     /** Leads to {@link Handover#onAnswer}, {@link Handover#onNoHandler} or {@link Handover#onUnanswered}. */

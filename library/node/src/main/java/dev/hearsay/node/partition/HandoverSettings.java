@@ -1,11 +1,11 @@
 package dev.hearsay.node.partition;
 
-import org.jspecify.annotations.Nullable;
-import java.util.function.BinaryOperator;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The application's side of a handover; see {@link dev.hearsay.api.partition.Partitions.Builder}.
@@ -15,7 +15,9 @@ import java.util.function.IntFunction;
 record HandoverSettings(
         String name,
         BiConsumer<Integer, byte[]> onAcquire,
-        IntFunction<byte[]> onRelease, @Nullable BinaryOperator<byte[]> onConflict, boolean amongService,
+        IntFunction<byte[]> onRelease,
+        @Nullable BinaryOperator<byte[]> onConflict,
+        boolean amongService,
         Map<String, KeyCall.Handler<?, ?>> handlers,
         Duration leaveTimeout,
         Duration failoverDelay) {}

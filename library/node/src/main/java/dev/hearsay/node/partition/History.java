@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * Where a copy of a partition's state comes from. Two copies are in conflict unless one {@linkplain #replaces replaces}
  * the other. The older one wins then: a side of a split, or a node that starts alone, has begun without state.
@@ -25,7 +26,8 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
     boolean replaces(History other) {
         Lineage theirs = other.lineage;
         return (lineage.origin() == theirs.origin() && lineage.handovers() > theirs.handovers())
-                || settled.stream().anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
+                || settled.stream()
+                        .anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
     }
 
     /**
@@ -35,9 +37,12 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
      */
     History next(List<History> rivals, int fork) {
         List<History> all = Stream.concat(Stream.of(this), rivals.stream()).toList();
-        long origin = all.stream().mapToLong(each -> each.lineage.origin()).min().orElseThrow() - fork;
-        long handovers = all.stream().mapToLong(each -> each.lineage.handovers()).max().orElseThrow();
-        List<Lineage> replaced = Stream.concat(all.stream().map(History::lineage), all.stream().flatMap(each -> each.settled.stream()))
+        long origin =
+                all.stream().mapToLong(each -> each.lineage.origin()).min().orElseThrow() - fork;
+        long handovers =
+                all.stream().mapToLong(each -> each.lineage.handovers()).max().orElseThrow();
+        List<Lineage> replaced = Stream.concat(
+                        all.stream().map(History::lineage), all.stream().flatMap(each -> each.settled.stream()))
                 .filter(each -> each.origin() != origin)
                 .distinct()
                 .limit(MAX_SETTLED)

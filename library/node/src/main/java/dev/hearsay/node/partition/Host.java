@@ -1,6 +1,5 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
@@ -51,6 +50,4 @@ record Host(FeatureContext context, Callbacks callbacks) {
         }));
         return result;
     }
-
-
 }

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
 import java.util.List;
+
 /**
  * What a member has of some partitions. docs/wire.md has the format.
  *
@@ -12,7 +13,14 @@ import java.util.List;
  * @param silent in a reply, failed members that may still hold partitions
  * @param settlesConflicts false from releases before 0.4, which go by {@link Lineage#beats} alone
  */
-record Inventory(int keyspace, long version, List<Item> items, List<String> peers, String sender, List<String> silent, boolean settlesConflicts) {
+record Inventory(
+        int keyspace,
+        long version,
+        List<Item> items,
+        List<String> peers,
+        String sender,
+        List<String> silent,
+        boolean settlesConflicts) {
     /**
      * One partition at one member.
      *
@@ -21,18 +29,26 @@ record Inventory(int keyspace, long version, List<Item> items, List<String> peer
      * @param reserved in a reply, that the asker must not acquire it
      */
     record Item(int partition, History history, boolean active, boolean given, boolean reserved) {
-        static Item none(int partition) { return new Item(partition, History.NONE, false, false, false); }
+        static Item none(int partition) {
+            return new Item(partition, History.NONE, false, false, false);
+        }
 
-        Lineage lineage() { return history.lineage(); }
+        Lineage lineage() {
+            return history.lineage();
+        }
 
-        Item reserve() { return new Item(partition, history, active, given, true); }
+        Item reserve() {
+            return new Item(partition, history, active, given, true);
+        }
     }
 
     Inventory(PartitionMap map, String sender, List<Item> items) {
         this(keyspace(map), map.version(), items, List.of(), sender, List.of(), true);
     }
 
-    String senderOr(String carrier) { return sender.isEmpty() ? carrier : sender; }
+    String senderOr(String carrier) {
+        return sender.isEmpty() ? carrier : sender;
+    }
 
     static int keyspace(PartitionMap map) {
         return switch (map.settings().keyHash()) {
@@ -40,5 +56,4 @@ record Inventory(int keyspace, long version, List<Item> items, List<String> peer
             case REDIS -> -map.count();
         };
     }
-
 }

@@ -1,14 +1,15 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import java.nio.BufferUnderflowException;
-import java.util.ArrayList;
-import dev.hearsay.api.partition.PartitionSettings;
-import java.util.function.Function;
-import java.nio.ByteBuffer;
-import java.util.concurrent.TimeUnit;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.partition.PartitionSettings;
 import dev.hearsay.node.partition.Inventory.Item;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
 /**
  * Converts inventories at one moment, which the ages in them count from. Decoding throws {@link IllegalArgumentException}
  * for malformed bytes, and ignores trailing ones.
@@ -31,28 +32,44 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
     @Override
     public byte[] encode(Inventory value) {
         byte[] peers = names(value.peers());
-        byte[] sender = value.sender().isEmpty() ? new byte[0] : Texts.tagged(SENDER, Texts.encode(List.of(value.sender()), names(value.silent())));
+        byte[] sender = value.sender().isEmpty()
+                ? new byte[0]
+                : Texts.tagged(SENDER, Texts.encode(List.of(value.sender()), names(value.silent())));
         byte[] histories = value.settlesConflicts() ? histories(value.items()) : new byte[0];
-        ByteBuffer out = ByteBuffer.allocate(Long.BYTES + 2 * Integer.BYTES + value.items().size() * ITEM_BYTES + peers.length + sender.length + histories.length);
-        out.putInt(value.keyspace()).putLong(value.version()).putInt(value.items().size());
+        ByteBuffer out = ByteBuffer.allocate(Long.BYTES
+                + 2 * Integer.BYTES
+                + value.items().size() * ITEM_BYTES
+                + peers.length
+                + sender.length
+                + histories.length);
+        out.putInt(value.keyspace())
+                .putLong(value.version())
+                .putInt(value.items().size());
         for (Item item : value.items()) {
             put(item.lineage(), out.putChar((char) item.partition()));
-            out.put((byte) ((item.active() ? ACTIVE : 0) | (item.reserved() ? RESERVED : 0) | (item.given() ? GIVEN : 0)));
+            out.put((byte)
+                    ((item.active() ? ACTIVE : 0) | (item.reserved() ? RESERVED : 0) | (item.given() ? GIVEN : 0)));
         }
         return out.put(peers).put(sender).put(histories).array();
     }
 
     private byte[] histories(List<Item> items) {
-        List<History> histories = items.stream().map(Item::history).filter(History::exists).toList();
-        ByteBuffer out = ByteBuffer.allocate(histories.stream().mapToInt(each -> Long.BYTES + Integer.BYTES + each.settled().size() * LINEAGE_BYTES).sum());
+        List<History> histories =
+                items.stream().map(Item::history).filter(History::exists).toList();
+        ByteBuffer out = ByteBuffer.allocate(histories.stream()
+                .mapToInt(each -> Long.BYTES + Integer.BYTES + each.settled().size() * LINEAGE_BYTES)
+                .sum());
         for (History history : histories) {
-            out.putLong(TimeUnit.NANOSECONDS.toMillis(nowNanos - history.beganNanos())).putInt(history.settled().size());
+            out.putLong(TimeUnit.NANOSECONDS.toMillis(nowNanos - history.beganNanos()))
+                    .putInt(history.settled().size());
             history.settled().forEach(lineage -> put(lineage, out));
         }
         return Texts.tagged(HISTORIES, out.array());
     }
 
-    private static void put(Lineage lineage, ByteBuffer out) { out.putLong(lineage.origin()).putLong(lineage.handovers()); }
+    private static void put(Lineage lineage, ByteBuffer out) {
+        out.putLong(lineage.origin()).putLong(lineage.handovers());
+    }
 
     private static byte[] names(List<String> names) {
         byte[] texts = Texts.encode(names, new byte[0]);
@@ -61,7 +78,6 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
                 .put(texts)
                 .array();
     }
-
 
     @Override
     public Inventory decode(byte[] bytes) {
@@ -85,7 +101,9 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         int partition = in.getChar();
         Lineage lineage = lineage(in);
         int flags = in.get();
-        History history = lineage.equals(Lineage.NONE) ? History.NONE : new History(lineage, ago(poolMillis - lineage.origin()), List.of());
+        History history = lineage.equals(Lineage.NONE)
+                ? History.NONE
+                : new History(lineage, ago(poolMillis - lineage.origin()), List.of());
         return new Item(partition, history, (flags & ACTIVE) != 0, (flags & GIVEN) != 0, (flags & RESERVED) != 0);
     }
 
@@ -94,9 +112,13 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         return new Item(item.partition(), history, item.active(), item.given(), item.reserved());
     }
 
-    private long ago(long millis) { return nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(millis, MAX_AGE_MILLIS))); }
+    private long ago(long millis) {
+        return nowNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, Math.min(millis, MAX_AGE_MILLIS)));
+    }
 
-    private static Lineage lineage(ByteBuffer in) { return new Lineage(in.getLong(), in.getLong()); }
+    private static Lineage lineage(ByteBuffer in) {
+        return new Lineage(in.getLong(), in.getLong());
+    }
 
     private static <T> List<T> list(ByteBuffer in, Function<ByteBuffer, T> element) {
         int size = in.getInt();
@@ -110,5 +132,4 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
         }
         return list;
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.node.runtime.Counters;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
@@ -13,6 +12,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
+import dev.hearsay.node.runtime.Counters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
 
     final Counters<HandoverLog.Count> counters = new Counters<>("hearsay.", HandoverLog.Count.class);
 
-private final Host host;
+    private final Host host;
     private final Arrival arrival;
 
     /** The maps that follow the members. A closed one stays until it has handed over. */
@@ -110,12 +110,14 @@ private final Host host;
 
     private void register(String name) {
         handle(Routes.INVENTORY, name, HandoverDriver::onInventory);
-handle(Routes.TAKE, name, HandoverDriver::onTake);
-handle(KeyCall.REQUEST, name, HandoverDriver::onRequest);
+        handle(Routes.TAKE, name, HandoverDriver::onTake);
+        handle(KeyCall.REQUEST, name, HandoverDriver::onRequest);
     }
 
     private void handle(
-            String prefix, String name, BiFunction<HandoverDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
+            String prefix,
+            String name,
+            BiFunction<HandoverDriver, Request<byte[]>, CompletableFuture<byte[]>> handler) {
         host.context()
                 .onRequest(
                         RequestType.of(prefix + name),
@@ -152,9 +154,11 @@ handle(KeyCall.REQUEST, name, HandoverDriver::onRequest);
     }
 
     @Override
-public void addFigures(Map<String, Object> figures) { counters.addTo(figures); }
+    public void addFigures(Map<String, Object> figures) {
+        counters.addTo(figures);
+    }
 
-private void onMembersChanged() {
+    private void onMembersChanged() {
         open.forEach(LivePartitions::onMembersChanged);
         if (withdrawn || !closedNames.isEmpty()) {
             // The application may have replaced the tags.
@@ -223,7 +227,9 @@ private void onMembersChanged() {
         }
         try {
             Bytes meta = host.context().setup().meta(tags);
-host.loop().turn((node, now, out) -> node.updateMeta(host.context().setup().withProcess(meta, node), now, out));
+            host.loop()
+                    .turn((node, now, out) ->
+                            node.updateMeta(host.context().setup().withProcess(meta, node), now, out));
         } catch (IllegalArgumentException e) {
             refusedTags = tags;
             log.warn(

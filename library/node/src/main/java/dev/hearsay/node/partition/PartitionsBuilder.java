@@ -1,6 +1,5 @@
 package dev.hearsay.node.partition;
 
-import java.util.function.BinaryOperator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
@@ -16,6 +15,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +33,7 @@ final class PartitionsBuilder implements Partitions.Builder {
     private @Nullable String service;
     private BiConsumer<Integer, byte[]> onAcquire = (partition, state) -> {};
     private IntFunction<byte[]> onRelease = partition -> Slot.NO_STATE;
-private @Nullable BinaryOperator<byte[]> onConflict;
+    private @Nullable BinaryOperator<byte[]> onConflict;
     private boolean handsOver;
     private PartitionSettings settings = PartitionSettings.DEFAULT;
 
@@ -109,10 +109,14 @@ private @Nullable BinaryOperator<byte[]> onConflict;
     }
 
     @Override
-    public Partitions.Builder onConflict(BinaryOperator<byte[]> merge) { onConflict = requireNonNull(merge, "merge is null"); handsOver = true; return this; }
+    public Partitions.Builder onConflict(BinaryOperator<byte[]> merge) {
+        onConflict = requireNonNull(merge, "merge is null");
+        handsOver = true;
+        return this;
+    }
 
-@Override
-public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
+    @Override
+    public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandler<Q, CompletionStage<R>> handler) {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
         if (handlers.putIfAbsent(type.name(), new KeyCall.Handler<>(type, handler)) != null) {
@@ -169,7 +173,15 @@ public <Q, R> Partitions.Builder onRequestAsync(RequestType<Q, R> type, KeyHandl
             throw new IllegalStateException("node '" + host.name() + "' is closed: partitions need a running node");
         }
         HandoverSettings handover = handsOver
-                ? new HandoverSettings(name, onAcquire, onRelease, onConflict, service != null, new TreeMap<>(handlers), leaveTimeout, failoverDelay)
+                ? new HandoverSettings(
+                        name,
+                        onAcquire,
+                        onRelease,
+                        onConflict,
+                        service != null,
+                        new TreeMap<>(handlers),
+                        leaveTimeout,
+                        failoverDelay)
                 : null;
         LivePartitions partitions = new LivePartitions(host, node, name, service, settings, handover);
         node.add(partitions);

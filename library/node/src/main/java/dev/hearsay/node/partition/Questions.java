@@ -1,14 +1,15 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import java.util.function.Consumer;
+import dev.hearsay.node.partition.HandoverOutbox.Question;
+import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.Inventory.Item;
 import java.util.ArrayDeque;
-import java.util.Map;
 import java.util.Deque;
 import java.util.HashMap;
-import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
-import dev.hearsay.node.partition.HandoverOutbox.Question;
-import dev.hearsay.node.partition.Inventory.Item;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
 /** The inventories that await an answer: at most one for each member and purpose. */
 final class Questions {
     /** A guess: a large pool is asked in few waves, without opening all links at once. */
@@ -22,16 +23,22 @@ final class Questions {
 
     void add(Purpose purpose, String member, List<Item> items) {
         Question question = new Question(++last, purpose, member, items);
-        if (open.putIfAbsent(new Key(purpose, member), question) == null) { waiting.add(question); }
+        if (open.putIfAbsent(new Key(purpose, member), question) == null) {
+            waiting.add(question);
+        }
     }
 
     /** Sends as many as the limit allows. */
     void begin(Consumer<Question> send) {
-        while (!waiting.isEmpty() && open.size() - waiting.size() < MAX_IN_FLIGHT) { send.accept(waiting.remove()); }
+        while (!waiting.isEmpty() && open.size() - waiting.size() < MAX_IN_FLIGHT) {
+            send.accept(waiting.remove());
+        }
     }
 
     /** Returns false if the question was cancelled. */
-    boolean end(Question question) { return open.remove(new Key(question.purpose(), question.member()), question); }
+    boolean end(Question question) {
+        return open.remove(new Key(question.purpose(), question.member()), question);
+    }
 
     void cancel() {
         open.clear();

@@ -1,16 +1,17 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import dev.hearsay.api.partition.Partitions;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.function.Predicate;
-import java.util.Collections;
 import dev.hearsay.api.ClusterMember;
-import java.util.stream.Stream;
 import dev.hearsay.api.partition.PartitionMap;
-import org.jspecify.annotations.Nullable;
+import dev.hearsay.api.partition.Partitions;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The other members that may hold partitions, each in one state.
  *
@@ -32,14 +33,23 @@ import java.util.LinkedHashMap;
  */
 final class Roster {
     enum State {
-        UNCONFIRMED, PRESENT, ABSENT, SILENT, EXPIRED, GONE;
+        UNCONFIRMED,
+        PRESENT,
+        ABSENT,
+        SILENT,
+        EXPIRED,
+        GONE;
 
-        boolean isRunning() { return this == UNCONFIRMED || this == PRESENT || this == ABSENT; }
+        boolean isRunning() {
+            return this == UNCONFIRMED || this == PRESENT || this == ABSENT;
+        }
     }
 
     /** @param lastMap of a silent peer, the map before its verdict */
     private record Peer(State state, long since, @Nullable PartitionMap lastMap) {
-        Peer(State state) { this(state, 0, null); }
+        Peer(State state) {
+            this(state, 0, null);
+        }
     }
 
     private final String self;
@@ -55,9 +65,13 @@ final class Roster {
     }
 
     /** Returns whether a member can be asked. A damped one answers, although its status is failed. */
-    static boolean isRunning(ClusterMember member) { return (member.status().live() || member.damped()) && !member.restarting(); }
+    static boolean isRunning(ClusterMember member) {
+        return (member.status().live() || member.damped()) && !member.restarting();
+    }
 
-    boolean isRunning(String name) { return members.containsKey(name) && isRunning(members.get(name)); }
+    boolean isRunning(String name) {
+        return members.containsKey(name) && isRunning(members.get(name));
+    }
 
     private boolean isFailed(String name) {
         ClusterMember member = members.get(name);
@@ -65,22 +79,37 @@ final class Roster {
     }
 
     /** Returns whether a member that another node sees running is unknown or gone here. Gossip settles that soon. */
-    boolean awaitsNewsOf(String name) { return !isRunning(name) && !isFailed(name); }
-
-    boolean is(String name, State state) { return peers.containsKey(name) && peers.get(name).state == state; }
-
-    private List<String> select(Predicate<Peer> test) {
-        return peers.entrySet().stream().filter(each -> test.test(each.getValue())).map(Map.Entry::getKey).toList();
+    boolean awaitsNewsOf(String name) {
+        return !isRunning(name) && !isFailed(name);
     }
 
-    List<String> in(State state) { return select(peer -> peer.state == state); }
+    boolean is(String name, State state) {
+        return peers.containsKey(name) && peers.get(name).state == state;
+    }
+
+    private List<String> select(Predicate<Peer> test) {
+        return peers.entrySet().stream()
+                .filter(each -> test.test(each.getValue()))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    List<String> in(State state) {
+        return select(peer -> peer.state == state);
+    }
 
     /** Returns the peers that have been absent or silent since that time or longer. */
-    List<String> inSince(State state, long time) { return select(peer -> peer.state == state && peer.since - time <= 0); }
+    List<String> inSince(State state, long time) {
+        return select(peer -> peer.state == state && peer.since - time <= 0);
+    }
 
-    List<String> running() { return select(peer -> peer.state.isRunning()); }
+    List<String> running() {
+        return select(peer -> peer.state.isRunning());
+    }
 
-    boolean inMap(String name) { return Collections.binarySearch(map.members(), name) >= 0; }
+    boolean inMap(String name) {
+        return Collections.binarySearch(map.members(), name) >= 0;
+    }
 
     // ---- transitions
 
@@ -89,7 +118,9 @@ final class Roster {
         listed.forEach(member -> members.put(member.name(), member));
         peers.keySet().removeIf(name -> awaitsNewsOf(name) || (isFailed(name) && is(name, State.ABSENT)));
         peers.replaceAll((name, peer) -> {
-            if (peer.state.isRunning() == isRunning(name)) { return peer; }
+            if (peer.state.isRunning() == isRunning(name)) {
+                return peer;
+            }
             return isRunning(name) ? new Peer(State.UNCONFIRMED) : silent(peer, now);
         });
         map = next;
@@ -98,11 +129,15 @@ final class Roster {
     }
 
     private Peer silent(@Nullable Peer before, long now) {
-        return settings.failoverDelay().isZero() ? new Peer(State.GONE) : new Peer(State.SILENT, now, before == null || before.lastMap == null ? map : before.lastMap);
+        return settings.failoverDelay().isZero()
+                ? new Peer(State.GONE)
+                : new Peer(State.SILENT, now, before == null || before.lastMap == null ? map : before.lastMap);
     }
 
     void add(String name) {
-        if (!name.equals(self) && isRunning(name)) { peers.putIfAbsent(name, new Peer(State.UNCONFIRMED)); }
+        if (!name.equals(self) && isRunning(name)) {
+            peers.putIfAbsent(name, new Peer(State.UNCONFIRMED));
+        }
     }
 
     /** A member has asked this node, and may acquire partitions next. */
@@ -111,7 +146,9 @@ final class Roster {
     }
 
     void onAnswer(String name) {
-        if (isRunning(name)) { peers.put(name, new Peer(State.PRESENT)); }
+        if (isRunning(name)) {
+            peers.put(name, new Peer(State.PRESENT));
+        }
     }
 
     /** The member holds nothing, and will ask this node before it acquires anything. */
@@ -123,37 +160,53 @@ final class Roster {
         }
     }
 
-    void endSilence(String name, State next) { peers.put(name, new Peer(next)); }
+    void endSilence(String name, State next) {
+        peers.put(name, new Peer(next));
+    }
 
     // ---- conclusions
 
     /** Returns when the first failover delay ends, or the given time if that is sooner. */
     long nextExpiry(long latest) {
-        return latest + peers.values().stream().filter(peer -> peer.state == State.SILENT)
-                .mapToLong(peer -> peer.since + settings.failoverDelay().toNanos() - latest).reduce(0, Math::min);
+        return latest
+                + peers.values().stream()
+                        .filter(peer -> peer.state == State.SILENT)
+                        .mapToLong(peer -> peer.since + settings.failoverDelay().toNanos() - latest)
+                        .reduce(0, Math::min);
     }
 
     /** Returns whether a silent member was the partition's owner when it failed. */
     boolean silentMemberOwned(int partition) {
-        return peers.entrySet().stream().anyMatch(each -> each.getValue().lastMap != null && each.getValue().lastMap.owns(each.getKey(), partition));
+        return peers.entrySet().stream()
+                .anyMatch(each -> each.getValue().lastMap != null
+                        && each.getValue().lastMap.owns(each.getKey(), partition));
     }
 
     /** Returns the members that may hold partitions according to a peer, and that this node cannot ask. */
     List<String> outOfReach(Inventory answer) {
-        if (settings.failoverDelay().isZero()) { return List.of(); }
+        if (settings.failoverDelay().isZero()) {
+            return List.of();
+        }
         return Stream.concat(
-                answer.peers().stream().filter(name -> isFailed(name) && !is(name, State.GONE)),
-                // A node that saw the member fail knows best how long to wait.
-                answer.silent().stream().filter(name -> !peers.containsKey(name) && (isFailed(name) || !members.containsKey(name)))).toList();
+                        answer.peers().stream().filter(name -> isFailed(name) && !is(name, State.GONE)),
+                        // A node that saw the member fail knows best how long to wait.
+                        answer.silent().stream()
+                                .filter(name ->
+                                        !peers.containsKey(name) && (isFailed(name) || !members.containsKey(name))))
+                .toList();
     }
 
     /** Returns whether a peer may yet enter the empty map: it is silent, its service is not listed yet, or its leave is stale news. */
     boolean mayGetHeir() {
-        return !in(State.SILENT).isEmpty() || running().stream().map(members::get).anyMatch(
-                member -> !handsOver(member) && (settings.amongService() || member.status() == ClusterMember.Status.LEAVING));
+        return !in(State.SILENT).isEmpty()
+                || running().stream()
+                        .map(members::get)
+                        .anyMatch(member -> !handsOver(member)
+                                && (settings.amongService() || member.status() == ClusterMember.Status.LEAVING));
     }
 
     private boolean handsOver(ClusterMember member) {
-        return member.tags().containsKey(Partitions.LEAVING_TAG) || member.tags().containsKey(NodePartitions.closedTag(settings.name()));
+        return member.tags().containsKey(Partitions.LEAVING_TAG)
+                || member.tags().containsKey(NodePartitions.closedTag(settings.name()));
     }
 }

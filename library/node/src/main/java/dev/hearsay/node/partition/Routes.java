@@ -1,7 +1,5 @@
 package dev.hearsay.node.partition;
 
-import dev.hearsay.node.link.LinkCount;
-import dev.hearsay.node.link.Frame;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
@@ -10,6 +8,8 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.message.UnsupportedMemberException;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.link.Frame;
+import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.wire.Capability;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -43,13 +43,13 @@ final class Routes {
     /** A guess: a failed direct attempt costs seconds, and a detour little. */
     private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-        /** How often a repeated reply looks for its turn. A guess. */
+    /** How often a repeated reply looks for its turn. A guess. */
     private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** It gets one look for so many bytes, and then goes anyway: the application may keep the links busy. A guess. */
     private static final int BYTES_PER_LOOK = 1000;
 
-private final Host host;
+    private final Host host;
     private final Map<String, Detour> detours = new LinkedHashMap<>();
     private int nextRelay;
 
@@ -108,7 +108,8 @@ private final Host host;
                 .map(ClusterMember::name)
                 .filter(each -> !each.equals(member) && !each.equals(host.name()))
                 .toList();
-        if (tried >= Math.min(MAX_RELAYS, relays.size()) || host.members().find(member).filter(Roster::isRunning).isEmpty()) {
+        if (tried >= Math.min(MAX_RELAYS, relays.size())
+                || host.members().find(member).filter(Roster::isRunning).isEmpty()) {
             return CompletableFuture.failedFuture(direct);
         }
         String relay = relays.get(Math.floorMod(nextRelay++, relays.size()));

@@ -1,12 +1,13 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import java.util.ArrayList;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import dev.hearsay.node.partition.Transfers.Transfer;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
 import dev.hearsay.node.partition.Inventory.Item;
+import dev.hearsay.node.partition.Transfers.Transfer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One partition at this node.
  *
@@ -26,7 +27,14 @@ import dev.hearsay.node.partition.Inventory.Item;
 final class Slot {
     static final byte[] NO_STATE = new byte[0];
 
-    enum State { NONE, ASKING, TAKING, ACTIVE, DRAINING, RELEASED }
+    enum State {
+        NONE,
+        ASKING,
+        TAKING,
+        ACTIVE,
+        DRAINING,
+        RELEASED
+    }
 
     /** What a member has answered about this partition. */
     record Copy(String member, Item item) {}
@@ -55,13 +63,21 @@ final class Slot {
     /** While TAKING, the copies that no other replaces, the oldest first. This node's own has no member. */
     private List<Copy> rivals = List.of();
 
-    Slot(int partition) { this.partition = partition; }
+    Slot(int partition) {
+        this.partition = partition;
+    }
 
-    boolean is(State expected) { return state == expected; }
+    boolean is(State expected) {
+        return state == expected;
+    }
 
-    boolean hasCopy() { return history.exists(); }
+    boolean hasCopy() {
+        return history.exists();
+    }
 
-    Item item() { return new Item(partition, history, is(State.ACTIVE), taker != null, false); }
+    Item item() {
+        return new Item(partition, history, is(State.ACTIVE), taker != null, false);
+    }
 
     private void move(State to, State... from) {
         if (!List.of(from).contains(state)) {
@@ -87,11 +103,18 @@ final class Slot {
 
     /** Returns whether a peer was seen working on the partition, so that no member that cannot be asked is. */
     boolean foundHolder() {
-        return answers.stream().anyMatch(copy -> copy.item.active() || transfer(copy).filter(begun -> begun.copy.item.active()).isPresent());
+        return answers.stream()
+                .anyMatch(copy -> copy.item.active()
+                        || transfer(copy)
+                                .filter(begun -> begun.copy.item.active())
+                                .isPresent());
     }
 
     private Optional<Transfer> transfer(Copy copy) {
-        return transfers.stream().filter(each -> each.copy.member.equals(copy.member) && each.copy.item.lineage().equals(copy.item.lineage())).findFirst();
+        return transfers.stream()
+                .filter(each -> each.copy.member.equals(copy.member)
+                        && each.copy.item.lineage().equals(copy.item.lineage()))
+                .findFirst();
     }
 
     /** Chooses the copies that count, and returns the transfers that bring them. */
@@ -100,16 +123,22 @@ final class Slot {
         List<Copy> all = new ArrayList<>(answers);
         all.add(new Copy("", item()));
         // A member may have left since it sent its copy.
-        transfers.stream().filter(Transfer::hasArrived).map(each -> each.copy)
+        transfers.stream()
+                .filter(Transfer::hasArrived)
+                .map(each -> each.copy)
                 .filter(copy -> answers.stream().noneMatch(answer -> answer.member.equals(copy.member)))
                 .forEach(all::add);
         rivals = all.stream()
                 .filter(copy -> copy.item.history().exists())
-                .filter(copy -> (copy.item.active() && answers.contains(copy)) || all.stream().noneMatch(other -> other.item.history().replaces(copy.item.history())))
-                .sorted((one, other) -> Long.signum(one.item.history().beganNanos() - other.item.history().beganNanos()))
+                .filter(copy -> (copy.item.active() && answers.contains(copy))
+                        || all.stream().noneMatch(other -> other.item.history().replaces(copy.item.history())))
+                .sorted((one, other) -> Long.signum(
+                        one.item.history().beganNanos() - other.item.history().beganNanos()))
                 .toList();
-        List<Transfer> needed = rivals.stream().filter(copy -> !copy.member.isEmpty())
-                .map(copy -> transfer(copy).orElseGet(() -> new Transfer(copy))).toList();
+        List<Transfer> needed = rivals.stream()
+                .filter(copy -> !copy.member.isEmpty())
+                .map(copy -> transfer(copy).orElseGet(() -> new Transfer(copy)))
+                .toList();
         transfers.clear();
         transfers.addAll(needed);
         return needed;
@@ -117,12 +146,16 @@ final class Slot {
 
     /** Returns, for each holder of a younger state, the item that makes it stop. */
     List<Copy> yields() {
-        return rivals.stream().skip(1).filter(copy -> copy.item.active())
-                .map(copy -> new Copy(copy.member, new Item(partition, successor(0), true, false, false))).toList();
+        return rivals.stream()
+                .skip(1)
+                .filter(copy -> copy.item.active())
+                .map(copy -> new Copy(copy.member, new Item(partition, successor(0), true, false, false)))
+                .toList();
     }
 
     private History successor(int fork) {
-        List<History> histories = rivals.stream().map(copy -> copy.item.history()).toList();
+        List<History> histories =
+                rivals.stream().map(copy -> copy.item.history()).toList();
         return histories.get(0).next(histories, fork);
     }
 
@@ -132,12 +165,22 @@ final class Slot {
      * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
      */
     void acquireIfComplete(Handover.Time now, int salt, HandoverOutbox out) {
-        if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) { return; }
+        if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) {
+            return;
+        }
         boolean ownCounts = rivals.stream().anyMatch(copy -> copy.member.isEmpty());
         boolean forks = (ownCounts && taker != null) || transfers.stream().anyMatch(each -> each.copy.item.given());
-        out.acquire(partition, rivals.stream().map(copy -> transfer(copy).map(each -> each.bytes).orElse(released)).toList());
-        if (!ownCounts && taker == null) { out.discarded(partition, released, Discard.CONFLICT); }
-        history = rivals.isEmpty() ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of()) : successor(forks ? salt : 0);
+        out.acquire(
+                partition,
+                rivals.stream()
+                        .map(copy -> transfer(copy).map(each -> each.bytes).orElse(released))
+                        .toList());
+        if (!ownCounts && taker == null) {
+            out.discarded(partition, released, Discard.CONFLICT);
+        }
+        history = rivals.isEmpty()
+                ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of())
+                : successor(forks ? salt : 0);
         move(State.ACTIVE, State.TAKING);
         released = NO_STATE;
         taker = null;
@@ -152,7 +195,9 @@ final class Slot {
      */
     void meet(Item theirs, boolean merges, HandoverOutbox out) {
         History other = theirs.history();
-        if (!other.exists() || history.replaces(other)) { return; }
+        if (!other.exists() || history.replaces(other)) {
+            return;
+        }
         if (merges || theirs.given() || other.replaces(history) || other.beganNanos() - history.beganNanos() < 0) {
             release(out);
         } else {
@@ -162,7 +207,9 @@ final class Slot {
 
     /** Makes this state younger than any that began while the process was frozen. */
     void outdate(long now) {
-        if (hasCopy()) { history = history.withBeginning(now); }
+        if (hasCopy()) {
+            history = history.withBeginning(now);
+        }
         transfers.clear();
     }
 
@@ -179,7 +226,9 @@ final class Slot {
     void onReleased(byte[] bytes, HandoverOutbox out) {
         move(State.RELEASED, State.DRAINING);
         released = bytes;
-        for (int i = 0; i < takes.size(); i++) { out.give(takes.get(i), bytes, i > 0); }
+        for (int i = 0; i < takes.size(); i++) {
+            out.give(takes.get(i), bytes, i > 0);
+        }
         takes.clear();
     }
 
@@ -187,7 +236,9 @@ final class Slot {
     boolean give(long request, String member, Item wanted, HandoverOutbox out) {
         // Whoever saw this node working must look again if another member has taken the state since.
         boolean overtaken = wanted.active() && taker != null && !taker.equals(member);
-        if (overtaken || !hasCopy() || !history.lineage().equals(wanted.lineage())) { return false; }
+        if (overtaken || !hasCopy() || !history.lineage().equals(wanted.lineage())) {
+            return false;
+        }
         if (is(State.RELEASED)) {
             out.give(request, released, taker != null);
         } else {
@@ -201,7 +252,9 @@ final class Slot {
     /** Forgets the released copy. The reason is null if the state lives on elsewhere. */
     void drop(@Nullable Discard why, HandoverOutbox out) {
         move(State.NONE, State.RELEASED);
-        if (why != null) { out.discarded(partition, released, why); }
+        if (why != null) {
+            out.discarded(partition, released, why);
+        }
         history = History.NONE;
         released = NO_STATE;
         taker = null;

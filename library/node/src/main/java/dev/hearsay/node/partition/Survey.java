@@ -1,15 +1,16 @@
 package dev.hearsay.node.partition;
 
-import java.util.List;
-import java.util.HashSet;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeSet;
 import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
 import dev.hearsay.node.partition.Inventory.Item;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /** An owner's question to all peers about the partitions that it does not hold yet. */
 final class Survey {
     /** A verdict on a member that runs takes longer than this with every preset. */
@@ -41,7 +42,9 @@ final class Survey {
         unanswered--;
         for (Item item : items) {
             Slot slot = slots.get(item.partition());
-            if (slot != null) { slot.answers.add(new Slot.Copy(member, item)); }
+            if (slot != null) {
+                slot.answers.add(new Slot.Copy(member, item));
+            }
         }
     }
 
@@ -52,9 +55,14 @@ final class Survey {
 
     /** Asks all peers, and then those that the answers have added. Returns whether the survey is over. */
     boolean advance(Roster roster, Questions questions, long now) {
-        if (unanswered > 0 || failure != null) { return unanswered == 0; }
+        if (unanswered > 0 || failure != null) {
+            return unanswered == 0;
+        }
         List<String> peers = roster.running();
-        if (asked.containsAll(peers) && !repeated && now - began >= SLOW_NANOS && !slots.values().stream().allMatch(Slot::foundHolder)) {
+        if (asked.containsAll(peers)
+                && !repeated
+                && now - began >= SLOW_NANOS
+                && !slots.values().stream().allMatch(Slot::foundHolder)) {
             // This node may have counted as failed meanwhile, and the partition may have moved from a peer that had
             // yet to answer to one that already had.
             repeated = true;

@@ -1,12 +1,13 @@
 package dev.hearsay.node.partition;
 
-import java.util.function.Consumer;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.LinkedHashSet;
 import java.util.Iterator;
-import org.jspecify.annotations.Nullable;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
 /** Limits the states that are on their way to this node. Each member has a queue, so a slow one delays only its own. */
 final class Transfers {
     /** Four of the largest states fit the default bound on bytes in flight. */
@@ -23,9 +24,13 @@ final class Transfers {
         byte @Nullable [] bytes;
         private boolean inFlight;
 
-        Transfer(Slot.Copy copy) { this.copy = copy; }
+        Transfer(Slot.Copy copy) {
+            this.copy = copy;
+        }
 
-        boolean hasArrived() { return bytes != null; }
+        boolean hasArrived() {
+            return bytes != null;
+        }
     }
 
     private final Map<String, Set<Transfer>> queues = new TreeMap<>();
@@ -33,7 +38,8 @@ final class Transfers {
 
     void add(Transfer transfer) {
         if (!transfer.inFlight && !transfer.hasArrived()) {
-            queues.computeIfAbsent(transfer.copy.member(), member -> new LinkedHashSet<>()).add(transfer);
+            queues.computeIfAbsent(transfer.copy.member(), member -> new LinkedHashSet<>())
+                    .add(transfer);
         }
     }
 
@@ -41,7 +47,10 @@ final class Transfers {
     void begin(Consumer<Transfer> send) {
         queues.forEach((member, queue) -> {
             Iterator<Transfer> waiting = queue.iterator();
-            while (waiting.hasNext() && (inFlight.containsKey(member) ? inFlight.get(member) < MAX_FROM_ONE : inFlight.size() < MAX_SOURCES)) {
+            while (waiting.hasNext()
+                    && (inFlight.containsKey(member)
+                            ? inFlight.get(member) < MAX_FROM_ONE
+                            : inFlight.size() < MAX_SOURCES)) {
                 Transfer transfer = waiting.next();
                 waiting.remove();
                 transfer.inFlight = true;
@@ -58,7 +67,11 @@ final class Transfers {
     }
 
     /** Forgets those that have not begun. */
-    void cancel() { queues.clear(); }
+    void cancel() {
+        queues.clear();
+    }
 
-    Set<String> sources() { return inFlight.keySet(); }
+    Set<String> sources() {
+        return inFlight.keySet();
+    }
 }

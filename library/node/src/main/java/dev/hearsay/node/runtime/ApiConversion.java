@@ -1,14 +1,14 @@
 package dev.hearsay.node.runtime;
 
-import org.jspecify.annotations.Nullable;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.MemberEvent.Kind;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.wire.Trailer;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Converts the core's types to the API's. */
 public final class ApiConversion {
@@ -47,9 +47,13 @@ public final class ApiConversion {
     }
 
     /** Returns the id of a member's process. An unknown member has one that no process shares. */
-public static ProcessId process(@Nullable Member member) { return member == null ? new ProcessId(0, 0) : new ProcessId(Trailer.process(member.meta()), member.incarnation()); }
+    public static ProcessId process(@Nullable Member member) {
+        return member == null
+                ? new ProcessId(0, 0)
+                : new ProcessId(Trailer.process(member.meta()), member.incarnation());
+    }
 
-/** Returns the member's tags. */
+    /** Returns the member's tags. */
     public static Map<String, String> tags(Member member) {
         return DecodedMeta.of(member).tags();
     }

@@ -231,7 +231,9 @@ public final class Catalog {
      */
     private @Nullable Host hostIfListed(String name, NavigableMap<EntryId, Entry> entries) {
         Member known = loop.member(name);
-        if (known == null || !known.state().live() || !ApiConversion.process(known).mayBeReplica(process(name, entries))) {
+        if (known == null
+                || !known.state().live()
+                || !ApiConversion.process(known).mayBeReplica(process(name, entries))) {
             return null;
         }
         ClusterMember member = ApiConversion.toApi(known);

@@ -35,9 +35,9 @@ final class BroadcastTree {
     private long incarnation;
 
     /** Whether the member list has had the publishing process. */
-private boolean listed;
+    private boolean listed;
 
-private long lastPublished;
+    private long lastPublished;
     private boolean announcePaused;
     private boolean retired;
     private boolean closed;
@@ -90,16 +90,20 @@ private long lastPublished;
      * do, which rise even if the publisher's clock was set back; session numbers do not.
      */
     boolean follows(BroadcastTree other) {
-    boolean current = isCurrent();
-    if (current != other.isCurrent() && (current ? other.listed : listed)) { return current; }
+        boolean current = isCurrent();
+        if (current != other.isCurrent() && (current ? other.listed : listed)) {
+            return current;
+        }
         return (comparable(other) && incarnation() != other.incarnation())
                 ? Incarnation.newer(incarnation(), other.incarnation())
                 : id.session() > other.id.session();
     }
 
-    private boolean isCurrent() { return context.directory().listsProcessOf(id); }
+    private boolean isCurrent() {
+        return context.directory().listsProcessOf(id);
+    }
 
-private boolean comparable(BroadcastTree other) {
+    private boolean comparable(BroadcastTree other) {
         return incarnation() != 0 && other.incarnation() != 0;
     }
 
@@ -133,7 +137,7 @@ private boolean comparable(BroadcastTree other) {
 
     void append(Batch batch, long published) {
         listed = listed || isCurrent();
-lastPublished = published;
+        lastPublished = published;
         flowing = true;
         retired = false;
         long first = log.next();

@@ -1,15 +1,14 @@
 package dev.hearsay.node.topic;
 
-import dev.hearsay.node.runtime.ApiConversion;
-import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.core.Bytes;
-import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -114,20 +113,22 @@ public final class Directory {
     long newSession() {
         loop.turn((node, now, out) -> {
             long process = sessionBits(ProcessId.ofReplica(node.state().replica()));
-lastSession = Math.max(lastSession + (1L << RANDOM_BITS), (poolMillis() << RANDOM_BITS) | process);
+            lastSession = Math.max(lastSession + (1L << RANDOM_BITS), (poolMillis() << RANDOM_BITS) | process);
         });
         return lastSession;
     }
 
-    private static long sessionBits(long number) { return number & ((1L << RANDOM_BITS) - 1); }
+    private static long sessionBits(long number) {
+        return number & ((1L << RANDOM_BITS) - 1);
+    }
 
-/** Returns whether a stream belongs to the process that the member list has under its publisher's name. */
-boolean listsProcessOf(StreamId stream) {
-    ProcessId process = ApiConversion.process(loop.member(stream.publisher()));
-    return process.isAnnounced() && sessionBits(process.number()) == sessionBits(stream.session());
-}
+    /** Returns whether a stream belongs to the process that the member list has under its publisher's name. */
+    boolean listsProcessOf(StreamId stream) {
+        ProcessId process = ApiConversion.process(loop.member(stream.publisher()));
+        return process.isAnnounced() && sessionBits(process.number()) == sessionBits(stream.session());
+    }
 
-void declare(String topic, boolean subscribed) {
+    void declare(String topic, boolean subscribed) {
         unwritten.remove(topic);
         Bytes key = Bytes.of(PREFIX + topic);
         if (subscribed) {

@@ -13,29 +13,41 @@ import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class InventoryTest {
-private static final InventoryCodec CODEC = new InventoryCodec(0, 10);
-private static final String FIRST_RELEASE = "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
-private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a");
+    private static final InventoryCodec CODEC = new InventoryCodec(0, 10);
+    private static final String FIRST_RELEASE =
+            "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
+    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a");
 
-/** Its state is 7 ms old. */
-private static Inventory sample(List<Lineage> settled, String sender) {
-    History history = new History(new Lineage(3, 4), -7_000_000, settled);
-    return new Inventory(65_536, -2, List.of(new Inventory.Item(65_535, history, true, false, true)), List.of("é"), sender, List.of(), !sender.isEmpty());
-}
+    /** Its state is 7 ms old. */
+    private static Inventory sample(List<Lineage> settled, String sender) {
+        History history = new History(new Lineage(3, 4), -7_000_000, settled);
+        return new Inventory(
+                65_536,
+                -2,
+                List.of(new Inventory.Item(65_535, history, true, false, true)),
+                List.of("é"),
+                sender,
+                List.of(),
+                !sender.isEmpty());
+    }
 
-private static void assertBytes(String hex, Inventory inventory) {
-    byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
-    assertArrayEquals(bytes, CODEC.encode(inventory));
-    assertEquals(inventory, CODEC.decode(Arrays.copyOf(bytes, bytes.length + 5)));
-}
+    private static void assertBytes(String hex, Inventory inventory) {
+        byte[] bytes = HexFormat.of().parseHex(hex.replace(" ", ""));
+        assertArrayEquals(bytes, CODEC.encode(inventory));
+        assertEquals(inventory, CODEC.decode(Arrays.copyOf(bytes, bytes.length + 5)));
+    }
 
-@Test
-void theBytesAreThoseOfTheManual() {
-assertBytes(FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000001 0000000000000005 0000000000000006", SAMPLE);
-}
+    @Test
+    void theBytesAreThoseOfTheManual() {
+        assertBytes(
+                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000001 0000000000000005 0000000000000006",
+                SAMPLE);
+    }
 
-@Test
-void theAgeOfAnEarlierReleasesStateIsEstimatedFromItsOrigin() { assertBytes(FIRST_RELEASE, sample(List.of(), "")); }
+    @Test
+    void theAgeOfAnEarlierReleasesStateIsEstimatedFromItsOrigin() {
+        assertBytes(FIRST_RELEASE, sample(List.of(), ""));
+    }
 
     @Property
     void damagedBytesAreReadOrRefused(@ForAll long seed) {

@@ -3,6 +3,7 @@ package dev.hearsay.experiment.fuzz;
 import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import dev.hearsay.experiment.workload.Coverage;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ public final class Fuzzer {
     private final NavigableMap<Long, Finding> waiting = new TreeMap<>();
 
     private final long begun = System.nanoTime();
+    private final Coverage coverage = new Coverage();
     private long next;
     private long runs;
     private double seconds;
@@ -150,6 +152,11 @@ public final class Fuzzer {
         return new Result(state(), told());
     }
 
+    /** Returns what all scenarios have checked. Call it after {@link #run}. */
+    public Coverage coverage() {
+        return coverage;
+    }
+
     private void await(Future<?> worker, Consumer<State> progress) throws InterruptedException {
         while (true) {
             try {
@@ -184,7 +191,8 @@ public final class Fuzzer {
             for (long place = take(); place >= 0; place = take()) {
                 String text = RandomScenario.text(number(plan.seed(), place), plan.members(), plan.workloads());
                 Scenario scenario = ScenarioFile.read("scenario " + place, text);
-                count(place, text, scenario.seed(), runner.run(scenario, scenario.seed()));
+                Coverage checks = new Coverage();
+                count(place, text, scenario.seed(), runner.run(scenario, scenario.seed(), checks), checks);
             }
             done = true;
         } finally {
@@ -208,9 +216,10 @@ public final class Fuzzer {
         }
     }
 
-    private void count(long place, String text, long seed, Outcome outcome) {
+    private void count(long place, String text, long seed, Outcome outcome, Coverage checks) {
         synchronized (lock) {
             runs++;
+            coverage.add(checks);
             seconds += outcome.seconds();
             inputs += outcome.inputs();
             running.remove(place);

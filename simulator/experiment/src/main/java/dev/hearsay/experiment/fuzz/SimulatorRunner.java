@@ -5,6 +5,7 @@ import dev.hearsay.experiment.run.RunResult;
 import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.run.Verdict;
 import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.experiment.workload.Coverage;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,12 @@ public final class SimulatorRunner implements Runner {
 
     @Override
     public Outcome run(Scenario scenario, long seed) {
-        RunResult result = ScenarioRun.run(scenario, seed, Progress.SILENT);
+        return run(scenario, seed, new Coverage());
+    }
+
+    @Override
+    public Outcome run(Scenario scenario, long seed, Coverage coverage) {
+        RunResult result = ScenarioRun.run(scenario, seed, Progress.SILENT, coverage);
         long inputs = Math.round(result.metrics().getOrDefault("inputs", 0.0));
         return new Outcome(failure(result), result.seconds(), inputs);
     }

@@ -5,6 +5,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.scenario.Members;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.spread.SharingDelegate;
+import dev.hearsay.experiment.workload.Coverage;
 import dev.hearsay.gossipsub.sim.Timeline;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
@@ -45,7 +46,7 @@ final class BareProcesses implements Processes, Simulation.Listener {
     }
 
     @Override
-    public void begin() {
+    public void begin(Coverage coverage) {
         sim.listen(this);
         if (members.start() == Members.Start.JOIN) {
             sim.joinAll();

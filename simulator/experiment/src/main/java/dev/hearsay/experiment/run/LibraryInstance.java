@@ -3,6 +3,7 @@ package dev.hearsay.experiment.run;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.experiment.workload.Instance;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import dev.hearsay.wire.Trailer;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import java.util.concurrent.ScheduledExecutorService;
 final class LibraryInstance implements Instance {
     /** What the scenario does when the process has ended. */
     final List<Runnable> afterExit = new ArrayList<>();
+
+    /** The id that its node announces. */
+    final int process;
 
     Phase phase = Phase.RUNNING;
 
@@ -32,6 +36,7 @@ final class LibraryInstance implements Instance {
         this.id = id;
         this.startedAt = fixture.now();
         this.cluster = fixture.cluster(machine);
+        this.process = Trailer.process(cluster.self().meta());
         this.scheduler = fixture.scheduler(machine);
     }
 

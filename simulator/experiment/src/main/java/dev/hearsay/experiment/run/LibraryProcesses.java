@@ -5,6 +5,7 @@ import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Deployment;
 import dev.hearsay.experiment.scenario.Members;
 import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.experiment.workload.Coverage;
 import dev.hearsay.experiment.workload.Disturbance;
 import dev.hearsay.experiment.workload.Instance;
 import dev.hearsay.experiment.workload.Instance.Phase;
@@ -28,6 +29,7 @@ final class LibraryProcesses implements Processes {
     static final Duration STOP_TIMEOUT = Duration.ofMinutes(2);
 
     final SimulatedClusters fixture;
+    final Contacts contacts;
 
     private final Scenario scenario;
     private final Deployment deployment;
@@ -74,6 +76,8 @@ final class LibraryProcesses implements Processes {
         plans.stream().map(plan -> plan.maxLeaseTerm()).max(Duration::compareTo).ifPresent(builder::maxLeaseTerm);
         scenario.network().zones(members).ifPresent(builder::zones);
         this.fixture = (members.start() == Members.Start.TOGETHER ? builder.together() : builder).start();
+        this.contacts = new Contacts(fixture);
+        fixture.simulation().listen(contacts);
     }
 
     @Override
@@ -82,14 +86,14 @@ final class LibraryProcesses implements Processes {
     }
 
     @Override
-    public void begin() {
+    public void begin(Coverage coverage) {
         Duration until = deployment
                 .workUntil()
                 .orElse(scenario.lastFault().plus(scenario.duration()).dividedBy(2));
         deployment.workloads().forEach((key, plan) -> {
             // Each has random numbers of its own: removing one leaves the others as they are.
             Dice dice = new Dice(Prng.mix(seed ^ Prng.mix(key.hashCode())));
-            workloads.add(plan.begin(new LibraryStage(scenario, this, until, dice)));
+            workloads.add(plan.begin(new LibraryStage(scenario, this, until, dice, coverage)));
         });
         for (int machine = 0; machine < fixture.size(); machine++) {
             latest.add(new LibraryInstance(fixture, machine, starts++, false));
@@ -228,6 +232,10 @@ final class LibraryProcesses implements Processes {
         int index = disturbances.size();
         Disturbance begun = new Disturbance(kind, members.stream().boxed().toList(), fixture.now(), null);
         disturbances.add(begun);
-        return () -> disturbances.set(index, new Disturbance(kind, begun.machines(), begun.from(), fixture.now()));
+        fixture.after(Duration.ZERO, contacts::onNetworkChanged);
+        return () -> {
+            disturbances.set(index, new Disturbance(kind, begun.machines(), begun.from(), fixture.now()));
+            fixture.after(Duration.ZERO, contacts::onNetworkChanged);
+        };
     }
 }

@@ -5,8 +5,11 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Fault;
 import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.experiment.workload.Coverage;
 import dev.hearsay.experiment.workload.Disturbance;
+import dev.hearsay.experiment.workload.Excuse;
 import dev.hearsay.experiment.workload.Instance;
+import dev.hearsay.experiment.workload.Promise;
 import dev.hearsay.experiment.workload.Stage;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
@@ -17,7 +20,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What one workload sees of a run. */
-record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration workUntil, Dice dice) implements Stage {
+record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration workUntil, Dice dice, Coverage coverage)
+        implements Stage {
 
     @Override
     public int machines() {
@@ -89,5 +93,23 @@ record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration work
     @Override
     public InvariantViolation violation(@Nullable Instance at, String what) {
         return processes.fixture.violation(at == null ? -1 : at.machine(), what);
+    }
+
+    @Override
+    public boolean connectedSince(int one, int other, Duration time) {
+        return processes.contacts.connectedSince(one, other, time);
+    }
+
+    @Override
+    public boolean listsSince(Instance viewer, Instance other, Duration time) {
+        return processes.contacts.listsSince((LibraryInstance) viewer, (LibraryInstance) other, time);
+    }
+
+    @Override
+    public boolean owes(Promise promise, Excuse excuse) {
+        if (!processes.disturbances().isEmpty()) {
+            coverage.count(promise, excuse);
+        }
+        return excuse == Excuse.NONE;
     }
 }

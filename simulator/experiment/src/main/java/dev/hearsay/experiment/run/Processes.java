@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.run;
 
+import dev.hearsay.experiment.workload.Coverage;
 import dev.hearsay.experiment.workload.Disturbance;
 import dev.hearsay.sim.Simulation;
 import java.util.BitSet;
@@ -9,7 +10,7 @@ interface Processes {
     Simulation simulation();
 
     /** Starts the work of the processes that exist at time 0. */
-    void begin();
+    void begin(Coverage coverage);
 
     /** Schedules an action of the scenario for that moment, in virtual nanoseconds. */
     void at(long nanos, Runnable action);

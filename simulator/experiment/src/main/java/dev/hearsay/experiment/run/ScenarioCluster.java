@@ -61,6 +61,10 @@ final class ScenarioCluster {
         faults.add(new Incident(now() / 1e9, text));
     }
 
+    boolean hasHadFault() {
+        return !faults.isEmpty();
+    }
+
     List<Incident> faults() {
         return List.copyOf(faults);
     }

@@ -3,9 +3,13 @@ package dev.hearsay.experiment.run;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
+import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.scenario.Expectation;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.Workload.Load;
+import dev.hearsay.experiment.workload.Coverage;
+import dev.hearsay.experiment.workload.Excuse;
+import dev.hearsay.experiment.workload.Promise;
 import dev.hearsay.sim.Agreement;
 import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.SimNode;
@@ -41,6 +45,7 @@ public final class ScenarioRun implements Simulation.Listener {
     private final StateSpread state;
     private final Sampler sampler;
     private final long sampleNanos;
+    private final Coverage coverage = new Coverage();
     private long falseFailures;
     private long falseFailuresOfWell;
     private final ExcusedFailures excused = new ExcusedFailures();
@@ -70,8 +75,15 @@ public final class ScenarioRun implements Simulation.Listener {
 
     /** Runs it to its end. */
     public static RunResult run(Scenario scenario, long seed, Progress progress) {
+        return run(scenario, seed, progress, new Coverage());
+    }
+
+    /** Runs it to its end, and adds its checks to the coverage. */
+    public static RunResult run(Scenario scenario, long seed, Progress progress, Coverage coverage) {
         ScenarioRun run = new ScenarioRun(scenario, seed, progress);
-        return run.play(scenario.duration());
+        RunResult result = run.play(scenario.duration());
+        coverage.add(run.coverage);
+        return result;
     }
 
     /**
@@ -122,7 +134,7 @@ public final class ScenarioRun implements Simulation.Listener {
     }
 
     private void begin() {
-        cluster.processes.begin();
+        cluster.processes.begin(coverage);
         sample(sampleNanos);
         new FaultInjector(cluster, seed).schedule();
         new LoadGenerator(cluster, events, state, seed).schedule();
@@ -132,6 +144,7 @@ public final class ScenarioRun implements Simulation.Listener {
     private void sample(long at) {
         cluster.processes.at(at, () -> {
             sampler.look();
+            countVerdictCheck(at);
             cluster.detections.look(cluster.now());
             events.look(cluster.now());
             state.look(cluster.now());
@@ -141,6 +154,21 @@ public final class ScenarioRun implements Simulation.Listener {
                     cluster.sim.totals().inputs());
             sample(at + sampleNanos);
         });
+    }
+
+    /** The invariants judge each verdict. One random pair of running members shows how often they would object. */
+    private void countVerdictCheck(long at) {
+        int members = scenario.members().count();
+        SimNode observer = cluster.node(Math.floorMod(Prng.mix(at), members));
+        SimNode subject = cluster.node(Math.floorMod(Prng.mix(~at), members));
+        if (observer != subject
+                && observer.isUp()
+                && subject.isUp()
+                && cluster.hasHadFault()
+                && at <= scenario.lastFault().plusSeconds(30).toNanos()) {
+            coverage.count(
+                    Promise.NO_FALSE_VERDICT, Excuse.RECENT_FAULT.when(!cluster.sim.forbidsVerdict(observer, subject)));
+        }
     }
 
     /** Polls from the end of the last fault until all agree for the first time. */

@@ -6,12 +6,12 @@ import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -25,12 +25,14 @@ import java.util.concurrent.CompletionStage;
  *   <li>after the writer has left or was killed on a sound network, at each reader that listed it;
  *   <li>at the end, at all readers, if the writer still runs.
  * </ul>
+ *
+ * A row that nobody changes must stay cached while the group is calm.
  */
 public final class CacheWorkload implements WorkloadType {
     private static final Duration GIVE_UP_AFTER = Duration.ofMinutes(1);
 
     /** Two instances that list each other for this long without a fault have exchanged heartbeats. */
-    private static final Duration CONTACT = Duration.ofSeconds(10);
+    private static final Duration CONTACT = Duration.ofSeconds(5);
 
     /** Allows for the transit time of a heartbeat. */
     private static final Duration TRANSIT = Duration.ofSeconds(2);
@@ -40,9 +42,6 @@ public final class CacheWorkload implements WorkloadType {
 
     /** How often all instances move to a new group, so that first heartbeats meet every fault, not only restarts. */
     private static final Duration REGROUP = Duration.ofSeconds(25);
-
-    /** These never keep a heartbeat from arriving. */
-    private static final Set<Kind> HARMLESS = EnumSet.of(Kind.START, Kind.LEAVE, Kind.CRASH, Kind.DISK, Kind.CLOCK);
 
     @Override
     public String key() {
@@ -98,6 +97,11 @@ public final class CacheWorkload implements WorkloadType {
         private final List<Change> changes = new ArrayList<>();
         private final Map<Integer, List<Instance>> witnessesOfLeave = new LinkedHashMap<>();
         private Duration workedAt = Duration.ZERO;
+        private Duration regroupedAt = Duration.ZERO;
+
+        /** By machine, until when the others may wait for its last process. */
+        private final Map<Integer, Duration> awaitedUntil = new TreeMap<>();
+
         private int group;
         private long sessions;
 
@@ -107,6 +111,7 @@ public final class CacheWorkload implements WorkloadType {
             this.closeFirst = closeFirst;
             stage.work(every, this::change);
             stage.every(Duration.ofSeconds(1), this::watchContacts);
+            stage.work(Duration.ofSeconds(1), this::checkHit);
             stage.every(CONTACT, this::finishEarly);
             if (regroup) {
                 stage.every(REGROUP, this::regroup);
@@ -115,6 +120,7 @@ public final class CacheWorkload implements WorkloadType {
 
         @Override
         public void started(Instance instance) {
+            awaitedUntil.remove(instance.machine());
             open(instance);
             change(instance);
         }
@@ -123,6 +129,7 @@ public final class CacheWorkload implements WorkloadType {
             List<Instance> all = readers();
             if (stage.working() && all.size() == stage.instances().size()) {
                 group++;
+                regroupedAt = stage.now();
                 contacts.clear();
                 all.forEach(
                         each -> Objects.requireNonNull(caches.get(each.id())).close());
@@ -160,12 +167,47 @@ public final class CacheWorkload implements WorkloadType {
         @Override
         public void ended(Instance writer) {
             List<Instance> witnesses = witnessesOfLeave.getOrDefault(writer.id(), witnesses(writer));
-            stage.after(AFTER_END, () -> {
+            Duration ended = stage.now();
+            boolean retired = writer.phase() == Instance.Phase.LEFT
+                    && readers().stream()
+                            .allMatch(reader ->
+                                    Conditions.between(stage, reader, writer, ended.minus(AFTER_END)) == Excuse.NONE);
+            awaitedUntil.put(writer.machine(), ended.plus(retired ? Duration.ZERO : GIVE_UP_AFTER));
+            for (Instance reader : witnesses) {
+                boolean heard = inContact(reader, writer);
                 // A member with the facts of an earlier group does not count as a newcomer.
-                if (group == 0 && !stage.disturbedSince(writer.startedAt(), each -> !HARMLESS.contains(each.kind()))) {
-                    changesBy(writer)
-                            .forEach(change ->
-                                    witnesses.forEach(reader -> check(reader, change, "after its writer has ended")));
+                Excuse regrouped = Excuse.UNHEARD.when(group > 0);
+                stage.after(AFTER_END, () -> {
+                    Excuse excuse = regrouped
+                            .or(Conditions.between(stage, reader, writer, writer.startedAt()))
+                            .when(!heard);
+                    if (isReader(reader) && stage.owes(Promise.INVALIDATION_OUTLIVES, excuse)) {
+                        changesBy(writer).forEach(change -> check(reader, change, "after its writer has ended"));
+                    }
+                });
+            }
+        }
+
+        private void checkHit(Instance reader) {
+            ClusterCache<Integer, String> steady =
+                    Objects.requireNonNull(caches.get(reader.id())).cache("steady");
+            steady.get(0, row -> "steady");
+            Duration since = stage.now().minus(CONTACT);
+            stage.after(Duration.ofSeconds(1), () -> {
+                Excuse excuse = Excuse.any(
+                                stage.instances(),
+                                other -> Conditions.ended(reader, other)
+                                        .or(Conditions.between(stage, reader, other, since))
+                                        .or(Conditions.unlisted(stage, reader, other, since)))
+                        .or(Excuse.ENDED.when(
+                                awaitedUntil.values().stream().anyMatch(until -> until.compareTo(since) >= 0)))
+                        .or(Excuse.STARTING.when(
+                                regroupedAt.compareTo(since.plus(CONTACT).minus(TRANSIT)) >= 0))
+                        .or(Excuse.LOSS.when(stage.network().loss() > 0))
+                        .or(Excuse.FULL_LINK.when(
+                                !stage.alone() && stage.network().bandwidth() > 0));
+                if (stage.owes(Promise.CACHE_HITS, excuse) && steady.getIfPresent(0) == null) {
+                    throw stage.violation(reader, "a calm cache has lost a row that nobody changed");
                 }
             });
         }
@@ -173,6 +215,7 @@ public final class CacheWorkload implements WorkloadType {
         @Override
         public void verify() {
             for (Instance writer : readers()) {
+                stage.checks(Promise.INVALIDATION_SPREADS);
                 changesBy(writer)
                         .forEach(change -> witnesses(writer).forEach(reader -> check(reader, change, "at the end")));
             }
@@ -183,9 +226,11 @@ public final class CacheWorkload implements WorkloadType {
             changes.add(change);
             readers().forEach(reader -> rows(reader).get(change.row(), row -> "old"));
             rows(writer).invalidate(change.row());
+            stage.checks(Promise.CACHE_SEES_OWN);
             check(writer, change, "after its own invalidation");
             List<Instance> covered = readers().stream()
-                    .filter(reader -> inContact(reader, writer))
+                    .filter(reader -> reader != writer
+                            && stage.owes(Promise.CACHE_BOUND, Excuse.UNHEARD.when(!inContact(reader, writer))))
                     .toList();
             stage.after(
                     bound.plus(TRANSIT),
@@ -221,12 +266,14 @@ public final class CacheWorkload implements WorkloadType {
 
         private void watchContacts() {
             Duration now = stage.now();
-            boolean calm = !stage.disturbedSince(now.minusSeconds(1), each -> !HARMLESS.contains(each.kind()));
+
             for (Instance reader : readers()) {
                 for (Instance writer : stage.instances()) {
                     Pair pair = new Pair(reader.id(), writer.id());
                     Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));
-                    if (!calm || !lists(reader, writer) || !lists(writer, reader)) {
+                    if (Conditions.between(stage, reader, writer, now.minusSeconds(1))
+                                    .or(Conditions.unlisted(stage, reader, writer, now.minusSeconds(1)))
+                            != Excuse.NONE) {
                         known = new Contact(now, known.proven());
                     } else if (now.minus(known.since()).compareTo(CONTACT) >= 0) {
                         known = new Contact(known.since(), now);
@@ -243,15 +290,9 @@ public final class CacheWorkload implements WorkloadType {
         }
 
         private List<Instance> witnesses(Instance writer) {
-            return readers().stream().filter(reader -> lists(reader, writer)).toList();
-        }
-
-        private static boolean lists(Instance one, Instance other) {
-            return one.cluster()
-                    .member(other.name())
-                    .filter(member -> member.status().live()
-                            && member.incarnation() == other.cluster().self().incarnation())
-                    .isPresent();
+            return readers().stream()
+                    .filter(reader -> stage.listsSince(reader, writer, stage.now()))
+                    .toList();
         }
 
         private List<Change> changesBy(Instance writer) {

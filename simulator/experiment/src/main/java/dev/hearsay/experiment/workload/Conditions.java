@@ -4,6 +4,7 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /** The conditions under which promises about time and reach hold. */
@@ -17,7 +18,52 @@ final class Conditions {
     /** An idle link is closed by then. Until then nobody notices that its connection was dropped. */
     static final Duration IDLE_LINK = MessageConfig.DEFAULTS.idleTimeout().multipliedBy(2);
 
+    /** The time in which a link that is used notices that its connection is dead. */
+    static final Duration DEAD_LINK = Duration.ofSeconds(10);
+
+    private static final Set<Kind> LOSSES = Set.of(Kind.LOSS, Kind.NETWORK);
+    private static final Set<Kind> DROPS = Set.of(Kind.DROPPED_CONNECTIONS);
+
     private Conditions() {}
+
+    /** Returns the fault that has kept two processes from talking at or after that time. Faults elsewhere do not count. */
+    static Excuse between(Stage stage, Instance one, Instance other, Duration since) {
+        return Excuse.CUT
+                .when(!stage.connectedSince(one.machine(), other.machine(), since))
+                .or(Excuse.STALLED.when(!bothSpared(stage, one, other, since, STALLS)))
+                .or(Excuse.LOSS.when(!bothSpared(stage, one, other, since, LOSSES)));
+    }
+
+    static Excuse unlisted(Stage stage, Instance one, Instance other, Duration since) {
+        return Excuse.UNLISTED.when(!stage.listsSince(one, other, since) || !stage.listsSince(other, one, since));
+    }
+
+    static Excuse dropped(Stage stage, Instance one, Instance other, Duration since) {
+        return Excuse.DEAD_CONNECTION.when(!bothSpared(stage, one, other, since, DROPS));
+    }
+
+    static Excuse ended(Instance one, Instance other) {
+        return Excuse.ENDED.when(one.phase() != Instance.Phase.RUNNING || other.phase() != Instance.Phase.RUNNING);
+    }
+
+    private static boolean bothSpared(Stage stage, Instance one, Instance other, Duration since, Set<Kind> kinds) {
+        return spared(stage, one, since, kinds) && spared(stage, other, since, kinds);
+    }
+
+    /** Returns the earliest time at which the cause of a callback that runs at this moment may have happened. */
+    static Duration causeOfCallback(Stage stage, Instance instance) {
+        Duration time = stage.now();
+        List<Disturbance> all = stage.disturbances();
+        for (int i = all.size() - 1; i >= 0; i--) {
+            Disturbance each = all.get(i);
+            if (STALLS.contains(each.kind())
+                    && each.machines().contains(instance.machine())
+                    && each.activeSince(time.minus(DEAD_LINK))) {
+                time = each.from();
+            }
+        }
+        return time;
+    }
 
     /** Returns whether no fault of these kinds has touched the process's machine at or after that time. */
     static boolean spared(Stage stage, Instance instance, Duration since, Set<Kind> kinds) {

@@ -1,11 +1,8 @@
 package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Checks the promises of shared state that have a deadline. Each is owed only while a peer keeps running and no fault is in the
@@ -18,12 +15,12 @@ import java.util.Set;
  * </ul>
  */
 final class DataDeadlines {
-    /** What may keep data from a peer. Starts and exits matter only for the processes involved. */
-    private static final Set<Kind> OBSTACLES =
-            EnumSet.of(Kind.PAUSE, Kind.BLOCK, Kind.CUT, Kind.CUT_LINK, Kind.LOSS, Kind.NETWORK, Kind.SLOW);
 
     /** For so many protocol periods after an obstacle, members may still think each other failed. */
-    private static final int RECOVERY_PERIODS = 120;
+    private static final int HEALING_PERIODS = 5;
+
+    /** A newcomer has tried several peers by then. */
+    private static final int FETCHING_PERIODS = 120;
 
     /** A few round trips on the slowest network that is judged, and less than the time between two comparisons. */
     private static final Duration AT_ONCE = Duration.ofMillis(400);
@@ -48,7 +45,10 @@ final class DataDeadlines {
         List<Instance> peers = peers(process);
         boolean timeEnough = linkTime(stateBytes).compareTo(FASTEST_LEAVE) <= 0;
         return () -> {
-            if (timeEnough && allStayed(peers, begun)) {
+            if (!peers.isEmpty()
+                    && stage.owes(
+                            Promise.LEAVE_HANDS_OFF,
+                            obstacle(process, peers, begun).or(Excuse.FULL_LINK.when(!timeEnough)))) {
                 requireAtSome(
                         staying(process),
                         own,
@@ -62,10 +62,14 @@ final class DataDeadlines {
     void joined(Instance process, List<DataOperation> writtenAlone) {
         Duration begun = process.startedAt();
         boolean atItsStart = stage.now().minus(begun).compareTo(AT_ONCE) < 0;
-        if (atItsStart && stage.network().loss() == 0 && stage.network().bandwidth() == 0) {
+        if (atItsStart) {
             stage.after(AT_ONCE, () -> {
                 List<Instance> peers = peers(process);
-                if (process.phase() == Instance.Phase.RUNNING && allStayed(peers, begun)) {
+                Excuse excuse = Conditions.ended(process, process)
+                        .or(obstacle(process, peers, begun))
+                        .or(Excuse.LOSS.when(stage.network().loss() > 0))
+                        .or(Excuse.FULL_LINK.when(stage.network().bandwidth() > 0));
+                if (stage.owes(Promise.LONE_WRITE_SPREADS, excuse)) {
                     requireAtSome(peers, writtenAlone, process, "what it wrote alone has not spread at its first join");
                 }
             });
@@ -81,8 +85,12 @@ final class DataDeadlines {
         List<DataOperation> owed = writes.stream()
                 .filter(write -> peers.stream().allMatch(peer -> model.hasReached(peer, write)))
                 .toList();
-        stage.after(periods(RECOVERY_PERIODS).plus(linkTime(stateBytes)), () -> {
-            if (process.phase() == Instance.Phase.RUNNING && allStayed(peers, begun)) {
+        stage.after(periods(FETCHING_PERIODS).plus(linkTime(stateBytes)), () -> {
+            if (!owed.isEmpty()
+                    && !peers.isEmpty()
+                    && stage.owes(
+                            Promise.NEWCOMER_GETS_STATE,
+                            Conditions.ended(process, process).or(obstacle(process, peers, begun)))) {
                 requireAtSome(
                         List.of(process), owed, process, "the state has not arrived in several times the link's time");
             }
@@ -115,15 +123,16 @@ final class DataDeadlines {
                 .toList();
     }
 
-    /** Whether there are peers, all of them have run since that time, and nothing has been in the way. */
-    private boolean allStayed(List<Instance> peers, Duration since) {
-        return !peers.isEmpty()
-                && peers.stream()
-                        .allMatch(peer -> peer.phase() == Instance.Phase.RUNNING
-                                && peer.startedAt().compareTo(since) <= 0)
-                && !stage.disturbedSince(
-                        since.minus(periods(RECOVERY_PERIODS)), each -> OBSTACLES.contains(each.kind()))
-                && !stage.disturbedSince(since, each -> each.kind() == Kind.CRASH);
+    /** Returns why none of the peers has run since that time, with nothing in the way between it and the process. */
+    private Excuse obstacle(Instance process, List<Instance> peers, Duration since) {
+        List<Excuse> each = peers.stream()
+                .map(peer -> Conditions.ended(peer, peer)
+                        .or(Excuse.STARTING.when(peer.startedAt().compareTo(since) > 0))
+                        .or(Conditions.between(stage, process, peer, since.minus(periods(HEALING_PERIODS)))))
+                .toList();
+        return each.contains(Excuse.NONE)
+                ? Excuse.NONE
+                : each.stream().findFirst().orElse(Excuse.NO_HEIR);
     }
 
     private void requireAtSome(

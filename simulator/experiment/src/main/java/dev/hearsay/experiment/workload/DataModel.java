@@ -105,12 +105,13 @@ final class DataModel {
         Copy copy = copy(process);
         Set<DataOperation> shown = read(process, cell);
         Set<DataOperation> held = copy.held.computeIfAbsent(cell, any -> new LinkedHashSet<>());
-        for (DataOperation write : shown) {
-            if (cell.identifiesWrites()) {
-                checkMayBeThere(process, write, copy.replaced.remove(write));
-            }
+        if (cell.identifiesWrites()) {
+            checkAbsent(process, cell, shown);
         }
         for (DataOperation write : List.copyOf(held)) {
+            if (write.acknowledged && !write.expiredBy(now())) {
+                stage.owesAtTick(Promise.WRITE_STAYS, Excuse.WRONG_CLOCK.when(mayHaveExpired(write)));
+            }
             if (shows(shown, write)) {
                 continue;
             }
@@ -147,14 +148,30 @@ final class DataModel {
         return shown.contains(write) || (!shown.isEmpty() && !write.cell.identifiesWrites());
     }
 
-    private void checkMayBeThere(Instance process, DataOperation write, boolean wasReplaced) {
-        if (write.expiredBy(now() - clockError - 1)) {
-            throw violation(process, "an expired write is read", write);
+    /** Looks for expired and replaced writes. Of those that are not shown, only the latest one counts as an occasion. */
+    private void checkAbsent(Instance process, DataCell cell, Set<DataOperation> shown) {
+        Set<DataOperation> replaced = copy(process).replaced;
+        List<DataOperation> writes = new ArrayList<>(shown);
+        cell.history.stream()
+                .filter(each -> !each.deletes && !shown.contains(each))
+                .reduce((earlier, later) -> later)
+                .ifPresent(writes::add);
+        for (DataOperation write : writes) {
+            if (write.expiredBy(now())
+                    && stage.owesAtTick(
+                            Promise.EXPIRY_HOLDS, Excuse.WRONG_CLOCK.when(!write.expiredBy(now() - clockError - 1)))
+                    && shown.contains(write)) {
+                throw violation(process, "an expired write is read", write);
+            }
+            if (replaced.contains(write)
+                    && stage.owesAtTick(
+                            Promise.DELETION_STAYS,
+                            Excuse.FORGOTTEN.when(!replacements(write).stream().allMatch(this::isRemembered)))
+                    && shown.contains(write)) {
+                throw violation(process, "a deleted or overwritten write is back", write);
+            }
         }
-
-        if (wasReplaced && replacements(write).stream().allMatch(this::isRemembered)) {
-            throw violation(process, "a deleted or overwritten write is back", write);
-        }
+        replaced.removeAll(shown);
     }
 
     /** Whether an operation is so recent that what it has replaced must stay away. */
@@ -207,12 +224,15 @@ final class DataModel {
         for (DataCell cell : cells) {
             List<Set<DataOperation>> shown =
                     running.stream().map(process -> observe(process, cell)).toList();
+            if (!stage.owes(
+                    Promise.WRITE_SPREADS,
+                    Excuse.WRONG_CLOCK.when(cell.history.stream().anyMatch(this::isExpiring)))) {
+                continue;
+            }
             for (int i = 0; i < running.size(); i++) {
                 for (Set<DataOperation> elsewhere : shown) {
                     for (DataOperation write : elsewhere) {
-                        if (!shown.get(i).contains(write)
-                                && !mayHaveExpired(write)
-                                && cell.history.stream().noneMatch(this::isExpiring)) {
+                        if (!shown.get(i).contains(write) && !mayHaveExpired(write)) {
                             throw violation(
                                     running.get(i), "in the end it lacks a write that another member reads", write);
                         }

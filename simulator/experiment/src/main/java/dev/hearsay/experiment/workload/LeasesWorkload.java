@@ -10,21 +10,23 @@ import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Every process competes for one lease and one claim, holds each for a while, and competes again. The checker demands that
  *
  * <ul>
  *   <li>the lease never has two holders, and each has a higher token than the last, unless a wall clock was set;
- *   <li>it has a holder within 10 s whenever a majority of the voters runs and no fault is active. Longer terms and
+ *   <li>it has a holder within 10 s whenever a majority of the voters reach each other without a fault. Longer terms and
  *       strays add their waits, and a stray that is down excuses the voters;
  *   <li>a stray never gets the lease;
- *   <li>the claim has one holder and rising tokens while no member is cut off or stalled;
+ *   <li>the claim has one holder and rising tokens among members that list each other;
  *   <li>in the end, members that know each other list the claim's one holder.
  * </ul>
  */
@@ -32,8 +34,8 @@ public final class LeasesWorkload implements WorkloadType {
     private static final String NAME = "job";
     private static final Duration RECOVERY = Duration.ofSeconds(10);
 
-    /** How long after a fault members may still take each other for failed. */
-    private static final Duration AFTERMATH = Duration.ofMinutes(3);
+    /** A majority works on while these last. Only their beginnings and ends may cost a term. */
+    private static final Set<Kind> ENDURED = Set.of(Kind.CUT, Kind.CUT_LINK, Kind.PAUSE, Kind.BLOCK, Kind.DRIFT);
 
     /**
      * The keys of a scenario file.
@@ -102,7 +104,7 @@ public final class LeasesWorkload implements WorkloadType {
                 dice.pick("0", "0", "1"));
     }
 
-    private record Holding<G extends Grant>(Instance instance, G grant) {
+    private record Holding<G extends Grant>(Instance instance, G grant, Duration grantedAfter) {
         boolean lasts() {
             return instance.isUp() && grant.isHeld();
         }
@@ -114,10 +116,15 @@ public final class LeasesWorkload implements WorkloadType {
         private final List<Holding<Lease>> leases = new ArrayList<>();
         private final List<Holding<Claim>> claims = new ArrayList<>();
         private long leaseToken;
-        private long claimToken;
+        private Duration leaseGranted = Duration.ZERO;
+        private @Nullable Holding<Claim> lastClaim;
 
-        /** The last time at which the lease was held, or need not be. */
-        private Duration excused = Duration.ZERO;
+        private Duration lastHeld = Duration.ZERO;
+
+        /** The last time at which the lease did not need a holder, and why. */
+        private Duration excusedAt = Duration.ZERO;
+
+        private Excuse lastExcuse = Excuse.STARTING;
 
         Run(Stage stage, Settings settings) {
             this.stage = stage;
@@ -179,58 +186,90 @@ public final class LeasesWorkload implements WorkloadType {
                 return;
             }
             leases.removeIf(holding -> !holding.lasts());
+            stage.checks(Promise.LEASE_EXCLUSIVE);
             if (!leases.isEmpty()) {
                 throw stage.violation(instance, "it has got the lease that " + leases.get(0).instance + " holds");
             }
-            if (lease.token() <= leaseToken && !votersClockWasSet()) {
+            if (stage.owes(Promise.TOKEN_RISES, votersClockWasSet()) && lease.token() <= leaseToken) {
                 throw stage.violation(instance, "its lease has the token " + lease.token() + " after " + leaseToken);
             }
             leaseToken = lease.token();
-            leases.add(new Holding<>(instance, lease));
-            excused = stage.now();
+            leaseGranted = Conditions.causeOfCallback(stage, instance);
+            leases.add(new Holding<>(instance, lease, leaseGranted));
+            lastHeld = stage.now();
         }
 
-        /** Returns whether a voter has started since its wall clock was set, which the promises exclude. */
-        private boolean votersClockWasSet() {
-            return IntStream.range(0, settings.voters(stage.machines()))
-                    .anyMatch(voter -> stage.disturbances().stream()
-                            .filter(each ->
-                                    each.kind() == Kind.CLOCK && each.machines().contains(voter))
-                            .anyMatch(clock -> stage.disturbedSince(
-                                    clock.from(),
-                                    each -> each.kind() == Kind.START
-                                            && each.machines().contains(voter))));
+        /** A voter that restarts forgets the last token, and relies on its wall clock until the next grant. */
+        private Excuse votersClockWasSet() {
+            return Excuse.WRONG_CLOCK.when(stage.disturbedSince(
+                    leaseGranted.minus(settings.maxLeaseTerm()),
+                    start -> start.kind() == Kind.START
+                            && start.machines().get(0) < settings.voters(stage.machines())
+                            && stage.disturbances().stream()
+                                    .anyMatch(clock -> clock.kind() == Kind.CLOCK
+                                            && clock.machines().containsAll(start.machines())
+                                            && clock.from().compareTo(start.from()) <= 0)));
         }
 
         private void checkRecovery() {
+            Excuse excuse = obstacle();
+            if (excuse != Excuse.NONE) {
+                excusedAt = stage.now();
+                lastExcuse = excuse;
+            }
+            if (leases.stream().anyMatch(Holding::lasts)) {
+                lastHeld = stage.now();
+            }
+            Duration due = stage.now().minus(settings.recovery());
+            if (stage.owesAtTick(Promise.LEASE_HELD, lastExcuse.when(excusedAt.compareTo(due) >= 0))
+                    && lastHeld.compareTo(due) < 0) {
+                throw stage.violation(
+                        null,
+                        "the lease has had no holder for " + settings.recovery().toSeconds()
+                                + " s with a sound majority");
+            }
+        }
+
+        private Excuse obstacle() {
+            Duration since = stage.now().minusMillis(250);
             int voters = settings.voters(stage.machines());
             List<Instance> voting = stage.active().stream()
                     .filter(instance -> instance.machine() < voters)
                     .toList();
-            // A process that has only just started, or has moved, is out of reach until it has joined.
-            boolean majority = voting.stream()
-                    .anyMatch(one ->
-                            voting.stream().filter(other -> reaches(one, other)).count() > voters / 2);
+            List<Instance> majority = voting.stream()
+                    .filter(one -> voting.stream()
+                                    .filter(other -> reaches(one, other, since))
+                                    .count()
+                            > voters / 2)
+                    .toList();
             boolean straysAnswer = IntStream.range(0, stage.machines())
                     .filter(machine -> settings.isStray(machine, stage.machines()))
                     .allMatch(machine -> stage.active().stream()
                             .anyMatch(stray -> stray.machine() == machine
-                                    && voting.stream().allMatch(voter -> reaches(voter, stray))));
-            if (!majority
-                    || !straysAnswer
-                    || leases.stream().anyMatch(Holding::lasts)
-                    || stage.disturbedSince(stage.now().minusMillis(250), any -> true)
-                    || votersClockWasSet()) {
-                excused = stage.now();
-            } else if (stage.now().minus(excused).compareTo(settings.recovery()) > 0 && stage.alone()) {
-                throw stage.violation(
-                        null,
-                        "the lease has had no holder for " + settings.recovery().toSeconds() + " s without a fault");
-            }
+                                    && majority.stream().allMatch(voter -> reaches(voter, stray, since))));
+            LongSummaryStatistics clocks =
+                    voting.stream().mapToLong(voter -> voter.clock().millis()).summaryStatistics();
+            return Excuse.NO_MAJORITY
+                    .when(majority.isEmpty())
+                    .or(Excuse.MISCONFIGURED.when(!straysAnswer))
+                    .or(Excuse.WRONG_CLOCK.when(clocks.getMax() - clocks.getMin() > 5_000))
+                    // The lease may wait in an executor, or be granted to a contender that cannot use it.
+                    .or(Excuse.STALLED.when(stage.disturbedSince(
+                            since, each -> Conditions.STALLS.contains(each.kind()) && !ENDURED.contains(each.kind()))))
+                    .or(Excuse.RECENT_FAULT.when(stage.disturbedSince(
+                            since,
+                            each -> each.kind() != Kind.CLOCK
+                                    && (!ENDURED.contains(each.kind())
+                                            || each.until() != null
+                                            || each.from().compareTo(since) >= 0))))
+                    .or(Excuse.FULL_LINK.when(!stage.alone() && stage.network().bandwidth() > 0));
         }
 
-        private static boolean reaches(Instance one, Instance other) {
-            return hasAddress(one, other) && hasAddress(other, one);
+        /** A process that has only just started, or has moved, is out of reach until it has joined. */
+        private boolean reaches(Instance one, Instance other, Duration since) {
+            return stage.connectedSince(one.machine(), other.machine(), since)
+                    && hasAddress(one, other)
+                    && hasAddress(other, one);
         }
 
         private static boolean hasAddress(Instance one, Instance other) {
@@ -246,16 +285,26 @@ public final class LeasesWorkload implements WorkloadType {
                 return;
             }
             claims.removeIf(holding -> !holding.lasts());
-            boolean calm = stage.now().compareTo(AFTERMATH) > 0 || claim.agreed() == stage.machines();
-            calm &= !stage.disturbedSince(stage.now().minus(AFTERMATH), any -> true);
-            if (calm && claims.stream().anyMatch(other -> other.grant.agreed() == stage.machines())) {
-                throw stage.violation(instance, "it has got the claim that " + claims.get(0).instance + " holds");
+            Duration granted = Conditions.causeOfCallback(stage, instance);
+            for (Instance other : stage.instances()) {
+                if (other != instance
+                        && stage.owes(Promise.CLAIM_EXCLUSIVE, Conditions.unlisted(stage, instance, other, granted))
+                        && claims.stream().anyMatch(holding -> holding.instance == other)) {
+                    throw stage.violation(instance, "it has got the claim that " + other + " holds");
+                }
             }
-            if (calm && claim.token() <= claimToken) {
-                throw stage.violation(instance, "its claim has the token " + claim.token() + " after " + claimToken);
+            Holding<Claim> last = lastClaim;
+            if (last != null
+                    && last.instance.isUp()
+                    && Conditions.unlisted(stage, instance, last.instance, last.grantedAfter)
+                                    .or(Conditions.unlisted(stage, instance, last.instance, granted))
+                            == Excuse.NONE
+                    && claim.token() <= last.grant.token()) {
+                throw stage.violation(
+                        instance, "its claim has the token " + claim.token() + " after " + last.grant.token());
             }
-            claimToken = calm ? claim.token() : 0;
-            claims.add(new Holding<>(instance, claim));
+            lastClaim = new Holding<>(instance, claim, granted);
+            claims.add(lastClaim);
         }
 
         @Override
@@ -265,7 +314,11 @@ public final class LeasesWorkload implements WorkloadType {
                     .allMatch(one -> all.stream()
                             .allMatch(other ->
                                     Conditions.knows(one, other) && stage.connected(one.machine(), other.machine())));
-            if (!together || all.isEmpty() || stage.disturbedSince(stage.now().minus(RECOVERY), any -> true)) {
+            Excuse excuse = Excuse.UNLISTED
+                    .when(!together)
+                    .or(Excuse.RECENT_FAULT.when(
+                            stage.disturbedSince(stage.now().minus(RECOVERY), any -> true)));
+            if (all.isEmpty() || !stage.owes(Promise.CLAIM_LISTED, excuse)) {
                 return;
             }
             List<String> holders = claims.stream()

@@ -32,7 +32,7 @@ public final class MemberEventsWorkload implements WorkloadType {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /** Allows for the callbacks that a rejecting or slow executor has put off. */
-    private static final Duration BACKLOG = Duration.ofSeconds(30);
+    private static final Duration BACKLOG = Duration.ofSeconds(10);
 
     /** Allows for a suspicion that outlasts its fault. */
     private static final Duration LATE_FLAP = Duration.ofSeconds(20);
@@ -112,6 +112,7 @@ public final class MemberEventsWorkload implements WorkloadType {
                             one, "its events do not give its member list in the end\n" + difference(one, observer));
                 }
                 for (Instance other : stage.instances()) {
+                    stage.checks(Promise.MEMBERS_AGREE);
                     String seen = listed(one).get(other.name());
                     if (!describe(other.cluster().self()).equals(seen)) {
                         throw stage.violation(
@@ -131,7 +132,9 @@ public final class MemberEventsWorkload implements WorkloadType {
             if (event.kind() == MemberEvent.Kind.DAMPED) {
                 observer.lastDamped.put(member.name(), stage.now());
             }
-            if ((member.status() == Status.LEAVING || member.status() == Status.LEFT) && !wasToldToStop(member)) {
+            if ((member.status() == Status.LEAVING || member.status() == Status.LEFT)
+                    && stage.owes(Promise.LEAVE_IS_TRUE, Excuse.NONE)
+                    && !wasToldToStop(member)) {
                 throw stage.violation(instance, "it shows a process as leaving that was never told to stop\n" + event);
             }
         }
@@ -148,7 +151,8 @@ public final class MemberEventsWorkload implements WorkloadType {
         }
 
         private void check(Instance instance, Observer observer) {
-            if (!Conditions.spared(stage, instance, stage.now().minus(BACKLOG), Conditions.STALLS)) {
+            boolean stalled = !Conditions.spared(stage, instance, stage.now().minus(BACKLOG), Conditions.STALLS);
+            if (!stage.owesAtTick(Promise.EVENTS_GIVE_LIST, Excuse.STALLED.when(stalled))) {
                 observer.lastDifference = "";
                 return;
             }
@@ -162,12 +166,14 @@ public final class MemberEventsWorkload implements WorkloadType {
                     stage.now().minusNanos(stage.config().flapMaxHoldNanos()).minus(LATE_FLAP);
             for (Instance other : stage.instances()) {
                 if (observer.lastDamped.getOrDefault(other.name(), due).compareTo(due) < 0
+                        && stage.owesAtTick(
+                                Promise.DAMPING_ENDS,
+                                Excuse.RECENT_FAULT.when(!Conditions.sound(stage, instance, due)
+                                        || !Conditions.sound(stage, other, due)))
                         && instance.cluster()
                                 .member(other.name())
                                 .filter(ClusterMember::damped)
-                                .isPresent()
-                        && Conditions.sound(stage, instance, due)
-                        && Conditions.sound(stage, other, due)) {
+                                .isPresent()) {
                     throw stage.violation(
                             instance, "it damps " + other.name() + " for longer than flapMaxHold after the last fault");
                 }

@@ -1,5 +1,7 @@
 package dev.hearsay.experiment.workload;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.MemberUnreachableException;
@@ -11,6 +13,7 @@ import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import dev.hearsay.experiment.workload.Instance.Phase;
+import dev.hearsay.experiment.workload.PartitionStates.Beginning;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -21,11 +24,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>A partition has one holder, unless the cluster is split ({@link Separations}).
  *   <li>A new holder gets the latest state, unless there was a split, a crash or a leave that could not hand over.
+ *   <li>The promised state survives a split ({@link PartitionStates}).
  *   <li>A leave ends only after {@code onRelease}, or after its timeout.
  *   <li>Each map follows its node's member list within seconds.
  *   <li>Soon after the last fault and its verdicts, each partition is held by its owner. One cut link is no excuse.
@@ -78,16 +86,22 @@ final class PartitionsRun implements WorkloadRun {
     private final BitSet leftOver = new BitSet();
     private final BitSet handled = new BitSet();
     private final BitSet completed = new BitSet();
-    private long states;
+    private final List<PartitionStates> histories;
+
+    /** What each state number stands for. Number 0 is no state. */
+    private final List<Set<Beginning>> states = new ArrayList<>(List.of(Set.of()));
+
     private int requests;
     private Duration lastShortage = Duration.ZERO;
     private Duration lastVerdictDue = SETTLING.negated();
 
-    private record Release(long state, Worker by, Duration at) {}
+    private record Release(Worker by, Duration at, boolean contested) {}
 
     private final class Worker {
         final Instance instance;
         final BitSet held = new BitSet();
+        final Map<Integer, Set<Beginning>> contents = new TreeMap<>();
+        final Map<Integer, Duration> heldSince = new TreeMap<>();
         final Partitions partitions;
 
         @Nullable Duration stoppingAt;
@@ -104,6 +118,9 @@ final class PartitionsRun implements WorkloadRun {
                     .onAcquire((partition, state) -> onAcquire(this, partition, state))
                     .onRelease(partition -> onRelease(this, partition))
                     .onRequest(TOUCH, request -> onRequest(this, request));
+            if (settings.merge()) {
+                builder.onConflict(PartitionsRun.this::merge);
+            }
             if (settings.ownExecutor()) {
                 builder.executor(task -> {
                     var unused = instance.scheduler().schedule(task, EXECUTOR_MILLIS, TimeUnit.MILLISECONDS);
@@ -119,6 +136,9 @@ final class PartitionsRun implements WorkloadRun {
         this.settings = settings;
         this.transfer = settings.settlingTime(stage.network().bandwidth());
         this.separations = new Separations(stage, FAILOVER_DELAY, queueing());
+        this.histories = Stream.generate(() -> new PartitionStates(stage, settings.merge()))
+                .limit(settings.count())
+                .toList();
         stage.work(settings.every(), this::request);
         stage.after(WATCH, this::watch);
     }
@@ -179,10 +199,25 @@ final class PartitionsRun implements WorkloadRun {
             return;
         }
         worker.endedAt = stage.now();
-        if (instance.phase() == Phase.LEFT && !worker.held.isEmpty() && !timedOut(worker)) {
+        if (instance.phase() == Phase.LEFT
+                && stage.owes(Promise.LEAVE_RELEASES, Excuse.LEAVE_TIMEOUT.when(timedOut(worker)))
+                && !worker.held.isEmpty()) {
             throw stage.violation(instance, "it has left without onRelease\nof the partitions " + worker.held);
         }
         worker.held.stream().forEach(latest::remove);
+        for (int partition = 0; partition < settings.count(); partition++) {
+            histories.get(partition).ended(instance, mayHaveTaken(worker, partition));
+        }
+    }
+
+    /** Returns whether a process may have had a state that its application has not seen. */
+    private boolean mayHaveTaken(Worker worker, int partition) {
+        return worker.partitions.map().owns(worker.instance.name(), partition)
+                || !Conditions.spared(
+                        stage,
+                        worker.instance,
+                        Objects.requireNonNullElse(worker.endedAt, stage.now()).minus(NEWS),
+                        Conditions.STALLS);
     }
 
     // ---- holders and states
@@ -192,13 +227,23 @@ final class PartitionsRun implements WorkloadRun {
             throw stage.violation(worker.instance, "it acquired partition " + partition + " twice");
         }
         worker.held.set(partition);
-        checkOneHolder(partition);
+        if (holders(partition).size() > 1) {
+            checkOneHolder(worker, false);
+        }
         long state = bytes.length == 0 ? 0 : ByteBuffer.wrap(bytes).getLong();
         if (bytes.length != 0 && bytes.length != settings.stateBytes()) {
             throw stage.violation(worker.instance, "it got a state of " + bytes.length + " bytes");
         }
         Release release = latest.remove(partition);
-        if (release != null && release.state() != state && !leftOver.get(partition) && !mayBeLost(release)) {
+        PartitionStates history = histories.get(partition);
+        Set<Beginning> content = states.get((int) state);
+        boolean lost = release != null
+                && stage.owes(
+                        Promise.STATE_ARRIVES, split(release, worker, partition).or(mayBeLost(release, partition)))
+                && !history.isLatest(content, state);
+        worker.contents.put(partition, history.acquired(worker.instance, content, state));
+        worker.heldSince.put(partition, stage.now());
+        if (release != null && lost) {
             throw stage.violation(
                     worker.instance,
                     "it acquired partition " + partition + (state == 0 ? " without state" : " with an old state") + "\n"
@@ -211,18 +256,50 @@ final class PartitionsRun implements WorkloadRun {
             throw stage.violation(worker.instance, "it released partition " + partition + ", which it does not hold");
         }
         worker.held.clear(partition);
-        latest.put(partition, new Release(++states, worker, stage.now()));
-        return ByteBuffer.allocate(settings.stateBytes()).putLong(states).array();
+        latest.put(
+                partition,
+                new Release(worker, stage.now(), histories.get(partition).contested()));
+        Set<Beginning> content = requireNonNull(worker.contents.remove(partition));
+        histories.get(partition).released(worker.instance, content, states.size());
+        return newState(content);
     }
 
-    private void checkOneHolder(int partition) {
-        List<Worker> holders = holders(partition);
-        // A leaver whose executor is stuck gives up on its calls of onRelease.
-        if (holders.size() > 1
-                && !leftOverFromSplit(partition, holders.get(0))
-                && !separations.reconcilingSince(stage.now())
-                && holders.stream().noneMatch(this::timedOut)) {
-            throw stage.violation(null, "partition " + partition + " has two holders\n" + names(holders));
+    private byte[] merge(byte[] ours, byte[] theirs) {
+        Set<Beginning> both = new LinkedHashSet<>();
+        Stream.of(ours, theirs)
+                .forEach(state ->
+                        both.addAll(states.get((int) ByteBuffer.wrap(state).getLong())));
+        return newState(both);
+    }
+
+    private byte[] newState(Set<Beginning> content) {
+        states.add(content);
+        return ByteBuffer.allocate(settings.stateBytes())
+                .putLong(states.size() - 1L)
+                .array();
+    }
+
+    /** Compares a worker with each other one. Only ticks are counted, so that the share is one of time. */
+    private void checkOneHolder(Worker worker, boolean tick) {
+        for (Worker other : up()) {
+            if (other == worker) {
+                continue;
+            }
+            BitSet both = (BitSet) worker.held.clone();
+            both.and(other.held);
+            OptionalInt doubled = both.stream()
+                    .filter(partition -> !leftOverFromSplit(partition, worker))
+                    .max();
+            // A leaver whose executor is stuck gives up on its calls of onRelease.
+            Excuse excuse = separations
+                    .between(worker.instance, other.instance, stage.now())
+                    .or(Excuse.LEAVE_TIMEOUT.when(timedOut(worker) || timedOut(other)))
+                    .or(Excuse.MISCONFIGURED.when(doubled.isEmpty() && !both.isEmpty()));
+            if ((tick ? stage.owesAtTick(Promise.PARTITION_EXCLUSIVE, excuse) : excuse == Excuse.NONE)
+                    && doubled.isPresent()) {
+                throw stage.violation(
+                        null, "partition " + doubled.getAsInt() + " has two holders\n" + names(List.of(worker, other)));
+            }
         }
     }
 
@@ -239,16 +316,30 @@ final class PartitionsRun implements WorkloadRun {
         return leftOver.get(partition);
     }
 
-    private boolean mayBeLost(Release release) {
+    /** The loser of a conflict is dropped, so the next holder must then reach the winner, wherever that is. */
+    private Excuse split(Release release, Worker next, int partition) {
+        boolean apart = workers.values().stream()
+                .filter(each -> each == release.by()
+                        || (release.contested() && (each.endedAt == null || each.endedAt.compareTo(release.at()) >= 0)))
+                .anyMatch(
+                        each -> Conditions.unlisted(stage, each.instance, next.instance, release.at()) != Excuse.NONE);
+        return Excuse.SPLIT.when(leftOver.get(partition)
+                || (separations.reconcilingSince(release.at())
+                        && (apart || histories.get(partition).forked())));
+    }
+
+    private Excuse mayBeLost(Release release, int partition) {
         Worker by = release.by();
         // A crash may also hit the member that has taken the state, before its onAcquire.
-        if (separations.reconcilingSince(release.at())
-                || stage.disturbedSince(release.at(), each -> each.kind() == Kind.CRASH)) {
-            return true;
-        }
+        boolean crashed = workers.values().stream()
+                .anyMatch(each -> each.instance.phase() == Phase.KILLED
+                        && each.endedAt != null
+                        && each.endedAt.compareTo(release.at()) >= 0
+                        && (each == by || mayHaveTaken(each, partition)));
+        Excuse excuse = Excuse.ENDED.when(crashed);
         Duration stoppingAt = by.stoppingAt;
         if (stoppingAt == null) {
-            return false;
+            return excuse;
         }
         Duration until = by.endedAt == null ? stage.now() : by.endedAt;
         boolean hindered = disturbedSince(stoppingAt.minus(SETTLING));
@@ -257,7 +348,8 @@ final class PartitionsRun implements WorkloadRun {
                 .anyMatch(other -> other.instance.startedAt().compareTo(known) <= 0
                         && (other.stoppingAt == null || other.stoppingAt.compareTo(until) > 0)
                         && (other.endedAt == null || other.endedAt.compareTo(until) > 0));
-        return !heir || (timedOut(by) && (hindered || misconfigured() || slow()));
+        return excuse.or(Excuse.NO_HEIR.when(!heir))
+                .or(Excuse.LEAVE_TIMEOUT.when(timedOut(by) && (hindered || misconfigured() || slow())));
     }
 
     private boolean timedOut(Worker worker) {
@@ -292,9 +384,19 @@ final class PartitionsRun implements WorkloadRun {
         int id = requests++;
         String key = "key-" + id;
         Duration sent = stage.now();
+        int partition = worker.partitions.partition(key);
+        Optional<Worker> holder = holders(partition).stream()
+                .filter(each -> worker.partitions.map().owns(each.instance.name(), partition))
+                .findFirst();
         var unused = worker.partitions.request(key, TOUCH, String.valueOf(id)).whenComplete((reply, failure) -> {
             completed.set(id);
-            stage.after(Duration.ZERO, () -> onOutcome(instance, key, sent, reply, failure));
+            stage.after(Duration.ZERO, () -> {
+                Excuse excuse = holder.filter(each -> keeps(each, partition, sent))
+                        .map(each -> onTheWay(instance, each.instance, sent))
+                        .orElseGet(() -> duringMove(
+                                instance, sent, failure == null || failure instanceof MemberUnreachableException));
+                onOutcome(instance, key, excuse.or(Excuse.FULL_LINK.when(slow())), reply, failure);
+            });
         });
         stage.after(TIMEOUT.plusSeconds(1), () -> {
             if (!completed.get(id) && instance.isUp() && !disturbedSince(sent)) {
@@ -305,6 +407,7 @@ final class PartitionsRun implements WorkloadRun {
 
     private String onRequest(Worker worker, KeyRequest<String> request) {
         int id = Integer.parseInt(request.payload());
+        stage.checks(Promise.KEY_CALL_RUNS_ONCE);
         String problem = "";
         if (!worker.held.get(worker.partitions.partition(request.key()))) {
             problem = "request " + id + " ran at a member that does not hold its partition";
@@ -322,26 +425,44 @@ final class PartitionsRun implements WorkloadRun {
         return request.key();
     }
 
-    private void onOutcome(Instance sender, String key, Duration sent, String reply, @Nullable Throwable failure) {
+    private void onOutcome(Instance sender, String key, Excuse excuse, String reply, @Nullable Throwable failure) {
         if (failure == null && !reply.equals(key)) {
             throw stage.violation(sender, "the request to " + key + " got the reply of " + reply);
         }
-        Duration before = sent.minus(SETTLING);
-        boolean excused = sender.phase() != Phase.RUNNING
-                || misconfigured()
-                || slow()
-                || seedMayBeSilent(sent.minus(TIMEOUT).minus(NEWS))
-                || lastShortage.compareTo(sent) >= 0
-                || disturbedSince(before)
-                || (failure instanceof MemberUnreachableException
-                        && stage.disturbedSince(
-                                before.minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS))
-                || (lastVerdictDue.compareTo(before) >= 0
-                        && stage.disturbedSince(Duration.ZERO, each -> each.kind() == Kind.CRASH))
-                || separations.splitSince(before);
-        if (failure != null && !excused) {
+        if (stage.owes(Promise.KEY_CALL_SUCCEEDS, excuse) && failure != null) {
             throw stage.violation(sender, "a request failed without a fault\n" + failure);
         }
+    }
+
+    private static boolean keeps(Worker worker, int partition, Duration since) {
+        return worker.held.get(partition)
+                && worker.instance.phase() == Phase.RUNNING
+                && requireNonNull(worker.heldSince.get(partition)).compareTo(since) <= 0;
+    }
+
+    /** A request to a partition that stays with its owner depends on those two members alone. */
+    private Excuse onTheWay(Instance sender, Instance holder, Duration sent) {
+        return Conditions.ended(sender, holder)
+                .or(Conditions.between(stage, sender, holder, sent.minus(Conditions.DEAD_LINK)))
+                .or(Conditions.unlisted(stage, sender, holder, sent))
+                .or(Conditions.dropped(stage, sender, holder, sent.minus(Conditions.IDLE_LINK)));
+    }
+
+    /** A move needs an answer from every member. */
+    private Excuse duringMove(Instance sender, Duration sent, boolean mayBeUnreachable) {
+        Duration before = sent.minus(SETTLING);
+        return Conditions.ended(sender, sender)
+                .or(Excuse.MISCONFIGURED.when(misconfigured()))
+                .or(Excuse.SPLIT.when(separations.splitSince(before)))
+                .or(Excuse.RECENT_FAULT.when(disturbedSince(before)
+                        || (lastVerdictDue.compareTo(before) >= 0
+                                && stage.disturbedSince(Duration.ZERO, each -> each.kind() == Kind.CRASH))))
+                .or(Excuse.SILENT_SEED.when(seedMayBeSilent(sent.minus(TIMEOUT).minus(NEWS))))
+                .or(Excuse.NO_HEIR.when(lastShortage.compareTo(sent) >= 0))
+                .or(Excuse.any(
+                        stage.instances(),
+                        other -> Conditions.dropped(stage, sender, other, before.minus(Conditions.IDLE_LINK))
+                                .when(mayBeUnreachable)));
     }
 
     // ---- what holds over time
@@ -364,16 +485,45 @@ final class PartitionsRun implements WorkloadRun {
         if (settled) {
             leftOver.clear();
             checkSettled();
+        } else {
+            running().forEach(worker -> checkHolds(worker, false));
         }
-        BitSet once = new BitSet();
-        for (Worker worker : up) {
-            BitSet twice = (BitSet) worker.held.clone();
-            twice.and(once);
-            twice.stream().forEach(this::checkOneHolder);
-            once.or(worker.held);
-        }
+        up.forEach(worker -> checkOneHolder(worker, true));
         if (stage.working() || !settled) {
             stage.after(WATCH, this::watch);
+        }
+    }
+
+    /** An owner needs only the members that it lists, so one side of a split must settle, too. */
+    private void checkHolds(Worker worker, boolean settled) {
+        Instance owner = worker.instance;
+        boolean deadLinks = stage.disturbedSince(
+                stage.now().minus(Conditions.IDLE_LINK), each -> each.kind() == Kind.DROPPED_CONNECTIONS);
+        Duration since = stage.now()
+                .minus(deadLinks ? SETTLING : FAILOVER_DELAY.plus(NEWS))
+                .minus(transfer);
+        List<Instance> listed = stage.instances().stream()
+                .filter(other -> stage.listsSince(owner, other, stage.now()))
+                .toList();
+        Excuse excuse = Excuse.RECENT_FAULT
+                .when(workers.values().stream()
+                                .anyMatch(each -> listed.contains(each.instance)
+                                        && (each.mapChangedAt.compareTo(since) >= 0
+                                                || each.mapVersion != worker.mapVersion))
+                        || lastVerdictDue.compareTo(since) >= 0)
+                .or(Excuse.any(
+                        listed,
+                        other -> Conditions.between(stage, owner, other, since)
+                                .or(Conditions.unlisted(stage, owner, other, since))));
+        if (stage.owesAtTick(Promise.PARTITION_HELD, excuse.when(!settled))) {
+            for (int partition : worker.partitions.mine()) {
+                if (!worker.held.get(partition)) {
+                    throw stage.violation(
+                            owner,
+                            "it owns partition " + partition + " and does not hold it\nholders: "
+                                    + names(holders(partition)));
+                }
+            }
         }
     }
 
@@ -403,7 +553,10 @@ final class PartitionsRun implements WorkloadRun {
             members.removeIf(member -> !(member.damped() ? map.members() : providers).contains(member.name()));
         }
         PartitionMap right = map.withMembers(members);
-        if (right.equals(map) || !instance.isActive()) {
+        if (!stage.owesAtTick(
+                        Promise.MAP_FOLLOWS,
+                        Conditions.ended(instance, instance).or(Excuse.STALLED.when(instance.isPaused())))
+                || right.equals(map)) {
             worker.mapAgreedAt = stage.now();
         } else if (stage.now().minus(worker.mapAgreedAt).compareTo(NEWS) > 0) {
             throw stage.violation(
@@ -424,14 +577,13 @@ final class PartitionsRun implements WorkloadRun {
                 throw stage.violation(
                         worker.instance, "its map has the wrong members\n" + map.members() + ", not " + owners);
             }
+            checkHolds(worker, true);
             for (int partition : worker.partitions.mine()) {
-                if (!worker.held.get(partition)) {
-                    throw stage.violation(
-                            worker.instance,
-                            "it owns partition " + partition + " and does not hold it\nholders: "
-                                    + names(holders(partition)));
-                }
+                histories
+                        .get(partition)
+                        .settled(worker.instance, requireNonNull(worker.contents.get(partition)), transfer);
             }
+            worker.partitions.mine().forEach(latest::remove);
             checkWarnings(worker);
         }
     }
@@ -445,7 +597,9 @@ final class PartitionsRun implements WorkloadRun {
         boolean right = idle.isEmpty()
                 ? warnings.isEmpty()
                 : warnings.stream().anyMatch(warning -> warning.contains(": " + idle.get(0) + "."));
-        if (!right && (idle.isEmpty() || stage.now().minus(worker.mapChangedAt).compareTo(WARNING) > 0)) {
+        boolean early =
+                !idle.isEmpty() && stage.now().minus(worker.mapChangedAt).compareTo(WARNING) <= 0;
+        if (stage.owes(Promise.ABSENT_OWNER_NAMED, Excuse.STARTING.when(early)) && !right) {
             throw stage.violation(
                     worker.instance,
                     "its warnings are wrong\nowners without a handover: " + idle + ", but " + warnings);
@@ -456,9 +610,7 @@ final class PartitionsRun implements WorkloadRun {
     public void verify() {
         if (!separations.splitSince(stage.now().minus(SETTLING))) {
             checkSettled();
-            for (int partition = 0; partition < settings.count(); partition++) {
-                checkOneHolder(partition);
-            }
+            up().forEach(worker -> checkOneHolder(worker, false));
         }
     }
 

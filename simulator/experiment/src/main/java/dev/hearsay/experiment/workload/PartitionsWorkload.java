@@ -17,6 +17,7 @@ public final class PartitionsWorkload implements WorkloadType {
      * @param bystander whether the last machine runs another application, without partitions
      * @param closeFirst whether a stopping process closes its partitions before it leaves
      * @param ownExecutor whether the callbacks run on an executor of their own, which starts each task a little late
+     * @param merge whether {@code onConflict} merges the states of a split
      */
     record Settings(
             Duration every,
@@ -25,7 +26,8 @@ public final class PartitionsWorkload implements WorkloadType {
             boolean service,
             boolean bystander,
             boolean closeFirst,
-            boolean ownExecutor)
+            boolean ownExecutor,
+            boolean merge)
             implements Plan {
         @Override
         public WorkloadRun begin(Stage stage) {
@@ -53,7 +55,8 @@ public final class PartitionsWorkload implements WorkloadType {
                 keys.flag("service", false),
                 keys.flag("bystander", false),
                 keys.flag("close-first", false),
-                keys.flag("own-executor", false));
+                keys.flag("own-executor", false),
+                keys.flag("merge", false));
     }
 
     /** These hold up a handover without splitting the cluster. */
@@ -77,6 +80,7 @@ public final class PartitionsWorkload implements WorkloadType {
         keys.put("bystander", String.valueOf(dice.chance(15)));
         keys.put("close-first", String.valueOf(dice.chance(30)));
         keys.put("own-executor", String.valueOf(dice.chance(40)));
+        keys.put("merge", String.valueOf(dice.chance(30)));
         return keys;
     }
 }

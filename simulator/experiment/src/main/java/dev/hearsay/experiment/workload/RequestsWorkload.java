@@ -2,7 +2,6 @@ package dev.hearsay.experiment.workload;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
@@ -44,8 +43,6 @@ public final class RequestsWorkload implements WorkloadType {
 
     /** Allows for the callbacks that a rejecting or slow executor has put off. */
     private static final Duration BACKLOG = Duration.ofSeconds(30);
-
-    private static final Set<Kind> DROPS = Set.of(Kind.DROPPED_CONNECTIONS);
 
     @Override
     public String key() {
@@ -131,9 +128,6 @@ public final class RequestsWorkload implements WorkloadType {
         /** The first call since the pair's last fault. It may find the link dead. */
         private final Map<Pair, Duration> firstSoundCall = new HashMap<>();
 
-        /** When a process last gave up the name of another. */
-        private final Map<List<String>, Duration> verdicts = new HashMap<>();
-
         Run(Stage stage, Duration every, int maxBytes, boolean oneWay) {
             this.stage = stage;
             this.maxBytes = maxBytes;
@@ -161,11 +155,6 @@ public final class RequestsWorkload implements WorkloadType {
                 return reply;
             });
             instance.cluster().onRequest(TELL, request -> new byte[handle(instance, request, true)]);
-            instance.cluster().listen(event -> {
-                if (event.kind() == MemberEvent.Kind.FAILED || event.kind() == MemberEvent.Kind.DAMPED) {
-                    verdicts.put(List.of(instance.name(), event.member().name()), stage.now());
-                }
-            });
         }
 
         @Override
@@ -198,7 +187,7 @@ public final class RequestsWorkload implements WorkloadType {
             Duration first = firstSoundCall.get(pair);
             if (!call.acquainted) {
                 firstSoundCall.remove(pair);
-            } else if (first == null || !sound(pair, first)) {
+            } else if (first == null || obstacle(pair, first) != Excuse.NONE) {
                 firstSoundCall.put(pair, call.began);
             }
             Duration probed = firstSoundCall.getOrDefault(pair, call.began);
@@ -214,6 +203,7 @@ public final class RequestsWorkload implements WorkloadType {
         private int handle(Instance at, Request<byte[]> request, boolean message) {
             Call call = calls.get(ByteBuffer.wrap(request.payload()).getInt());
             Pair pair = new Pair(call.pair.from, at);
+            stage.checks(Promise.CALL_RUNS_ONCE);
             if (call.handled) {
                 report(at, "a handler runs twice", call);
             } else if (call.refused) {
@@ -222,7 +212,9 @@ public final class RequestsWorkload implements WorkloadType {
                     || !request.from().equals(call.pair.from.name())
                     || !at.name().equals(call.pair.to.name())) {
                 report(at, "a call arrives changed, or at the wrong member", call);
-            } else if (message && lastMessage.merge(pair, call.id, Math::max) != call.id) {
+            } else if (message
+                    && stage.owes(Promise.MESSAGES_IN_ORDER, Excuse.NONE)
+                    && lastMessage.merge(pair, call.id, Math::max) != call.id) {
                 report(at, "a message is handled after a later one", call);
             }
             call.handled = true;
@@ -242,32 +234,35 @@ public final class RequestsWorkload implements WorkloadType {
             call.refused = failure instanceof NoHandlerException
                     || failure instanceof OverloadedException
                     || (failure instanceof MemberUnreachableException unreachable && !unreachable.sent());
+            Excuse stalled =
+                    Excuse.STALLED.when(!Conditions.spared(stage, from, call.began.minus(BACKLOG), Conditions.STALLS));
             if (call.refused && call.handled) {
                 report(from, "a handler has run for a call that was refused or not sent", call);
             } else if (reply instanceof byte[] bytes && !Arrays.equals(bytes, call.payload())) {
                 report(from, "a reply belongs to another request", call);
-            } else if (stage.now().minus(call.began).compareTo(TIMEOUT) > 0
-                    && Conditions.spared(stage, from, call.began.minus(BACKLOG), Conditions.STALLS)) {
+            } else if (stage.owes(Promise.CALL_ENDS, stalled)
+                    && stage.now().minus(call.began).compareTo(TIMEOUT) > 0) {
                 report(from, "a future completes after its timeout", call);
-            } else if (failure != null && from.phase() == Instance.Phase.RUNNING && !excused(call, failure, probed)) {
+            } else if (failure != null
+                    && !(failure instanceof RequestException)
+                    && from.phase() == Instance.Phase.RUNNING) {
+                report(from, "a call fails with an undocumented exception\n" + failure, call);
+            } else if (stage.owes(
+                            Promise.CALL_SUCCEEDS, excuse(call, failure, probed).or(stalled))
+                    && failure != null) {
                 report(from, "a call between sound members fails\n" + failure, call);
             }
         }
 
-        private boolean excused(Call call, Throwable failure, Duration probed) {
+        private Excuse excuse(Call call, @Nullable Throwable failure, Duration probed) {
             Pair pair = call.pair;
-            if (!(failure instanceof RequestException)) {
-                return false;
-            }
-            if (!call.acquainted
-                    || (failure instanceof MemberUnreachableException && othersMayFillUplink())
-                    || !sound(pair, probed)
-                    || !Conditions.spared(stage, pair.from, call.began.minus(BACKLOG), Conditions.STALLS)) {
-                return true;
-            }
-            boolean afterFault =
-                    !sound(pair, Duration.ZERO) || pair.to.startedAt().compareTo(pair.from.startedAt()) > 0;
-            return afterFault && stage.now().compareTo(probed.plus(deadLink)) <= 0;
+            boolean afterFault = faults(pair, Duration.ZERO) != Excuse.NONE
+                    || pair.to.startedAt().compareTo(pair.from.startedAt()) > 0;
+            return obstacle(pair, probed)
+                    .or(Excuse.UNLISTED.when(!call.acquainted))
+                    .or(Excuse.FULL_LINK.when(othersMayFillUplink()
+                            && (failure == null || failure instanceof MemberUnreachableException)))
+                    .or(Excuse.DEAD_CONNECTION.when(afterFault && stage.now().compareTo(probed.plus(deadLink)) <= 0));
         }
 
         /** Returns whether answers can wait behind another workload's transfers until their link counts as silent. */
@@ -278,15 +273,15 @@ public final class RequestsWorkload implements WorkloadType {
                     && 1_000 * Conditions.mostQueuedBytes(stage) / bandwidth > deadLink.toMillis() * 3 / 4;
         }
 
-        private boolean sound(Pair pair, Duration since) {
-            return soundTowards(pair.from, pair.to, since) && soundTowards(pair.to, pair.from, since);
+        private Excuse obstacle(Pair pair, Duration since) {
+            return Conditions.ended(pair.from, pair.to)
+                    .or(faults(pair, since))
+                    .or(Conditions.unlisted(stage, pair.from, pair.to, since));
         }
 
-        private boolean soundTowards(Instance one, Instance other, Duration since) {
-            Duration verdict = verdicts.get(List.of(one.name(), other.name()));
-            return Conditions.sound(stage, one, since)
-                    && Conditions.spared(stage, one, since, DROPS)
-                    && (verdict == null || verdict.compareTo(since) < 0);
+        private Excuse faults(Pair pair, Duration since) {
+            return Conditions.between(stage, pair.from, pair.to, since)
+                    .or(Conditions.dropped(stage, pair.from, pair.to, since));
         }
     }
 }

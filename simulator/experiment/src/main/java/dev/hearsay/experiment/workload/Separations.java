@@ -3,6 +3,7 @@ package dev.hearsay.experiment.workload;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -24,9 +25,6 @@ final class Separations {
     /** The time that two sides get to settle on one holder. */
     private static final Duration RECONCILING = Duration.ofSeconds(5);
 
-    /** The time in which a link that is used notices that its connection is dead. */
-    private static final Duration DEAD_LINK = Duration.ofSeconds(10);
-
     /** Faults with less time between them count as one, because a verdict outlasts its cause. */
     private static final Duration RECOVERY = Duration.ofSeconds(5);
 
@@ -43,6 +41,9 @@ final class Separations {
     private Duration lastFault = RECOVERY.negated();
     private @Nullable Duration splitUntil;
 
+    /** Before the last split, and before the faults that led to it. */
+    private Duration lastWhole = Duration.ZERO;
+
     Separations(Stage stage, Duration failoverDelay, Duration queueing) {
         this.queueing = queueing;
         this.stage = stage;
@@ -57,6 +58,12 @@ final class Separations {
     /** Returns whether the sides of a split may have been unsettled at or after that time. */
     boolean reconcilingSince(Duration time) {
         return splitSince(time.minus(queueing));
+    }
+
+    /** Returns the excuse of two processes that a split has kept apart. Those that stayed on one side have none. */
+    Excuse between(Instance one, Instance other, Duration since) {
+        return Excuse.SPLIT.when(reconcilingSince(since)
+                && Conditions.unlisted(stage, one, other, Collections.min(List.of(since, lastWhole))) != Excuse.NONE);
     }
 
     void started(Instance instance) {
@@ -78,6 +85,9 @@ final class Separations {
             faultsSince = now.minus(lastFault).compareTo(RECOVERY) < 0 && faultsSince != null ? faultsSince : now;
             lastFault = now;
         }
+        if (!fault && !reconcilingSince(now)) {
+            lastWhole = now;
+        }
         boolean begins = fault && faultsSince != null && now.minus(faultsSince).compareTo(failoverDelay) >= 0;
         boolean hindersJoin = fault
                 && stage.instances().stream()
@@ -85,7 +95,8 @@ final class Separations {
         boolean lasts =
                 splitSince(now) && (fault || reconcilingIsHindered() || !allListEachOther() || verdictsAreDue());
         if (begins || hindersJoin || joinIsStuckInQueue() || lasts) {
-            Duration until = now.plus(RECONCILING).plus(fault && linkMayBeDead() ? DEAD_LINK : Duration.ZERO);
+            Duration until =
+                    now.plus(RECONCILING).plus(fault && linkMayBeDead() ? Conditions.DEAD_LINK : Duration.ZERO);
             splitUntil = splitSince(until) ? splitUntil : until;
         }
     }

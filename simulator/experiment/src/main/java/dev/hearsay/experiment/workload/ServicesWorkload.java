@@ -123,6 +123,7 @@ public final class ServicesWorkload implements WorkloadType {
                 services.allInstances(NAME)
                         .forEach(each ->
                                 listed.put(each.service().id() + " of process " + process(each), each.status()));
+                stage.checks(Promise.CATALOGS_AGREE);
                 if (!listed.equals(offered)) {
                     throw stage.violation(
                             instance, "its catalog is wrong in the end\nlisted: " + listed + "\noffered: " + offered);
@@ -162,6 +163,7 @@ public final class ServicesWorkload implements WorkloadType {
         }
 
         private void checkCatalog(Instance instance) {
+            stage.owesAtTick(Promise.CATALOG_FOLLOWS, Excuse.NONE);
             for (ServiceInstance each : instance.cluster().services().allInstances(NAME)) {
                 ClusterMember member = instance.cluster().member(each.member()).orElse(null);
                 if (member == null

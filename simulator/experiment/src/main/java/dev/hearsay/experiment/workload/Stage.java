@@ -96,6 +96,28 @@ public interface Stage {
     /** Returns whether two machines reach each other in both directions at this moment, as far as cuts and blocks go. */
     boolean connected(int one, int other);
 
+    /** Returns whether two machines have been {@link #connected} ever since that time. */
+    boolean connectedSince(int one, int other, Duration time);
+
+    /** Returns whether a process has listed that very process as running ever since that time. A damped one counts. */
+    boolean listsSince(Instance viewer, Instance other, Duration time);
+
+    /**
+     * Counts an occasion for a check, and returns whether the promise is owed. Call it before looking at the result, so
+     * that the {@link Coverage} tells how often a wrong one would be reported.
+     */
+    boolean owes(Promise promise, Excuse excuse);
+
+    /** Like {@link #owes}, for a check that a timer repeats. The quiet end of a run does not count. */
+    default boolean owesAtTick(Promise promise, Excuse excuse) {
+        return working() ? owes(promise, excuse) : excuse == Excuse.NONE;
+    }
+
+    /** Counts a check that has no excuse. */
+    default void checks(Promise promise) {
+        owes(promise, Excuse.NONE);
+    }
+
     /**
      * Creates the exception that reports a broken promise. Shrinking keeps failures whose first lines are equal but for
      * digits, so put lists and other details on later lines.

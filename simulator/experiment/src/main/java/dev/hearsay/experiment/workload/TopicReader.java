@@ -1,5 +1,7 @@
 package dev.hearsay.experiment.workload;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
@@ -7,11 +9,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /** A listener of {@link TopicsWorkload}. It checks the order of what it hears, and remembers it. */
 final class TopicReader implements TopicListener<Integer> {
+    /** How long a publisher keeps its messages for repair. */
+    private static final Duration KEPT = Duration.ofMinutes(5);
+
     /** A published message. Its payload begins with its number. */
     record Message(int number, Instance publisher, String topic, long sequence, Duration at) {
         @Override
@@ -31,14 +38,15 @@ final class TopicReader implements TopicListener<Integer> {
     /** All messages of a run. */
     static final class Ledger {
         final List<Message> messages = new ArrayList<>();
-        private final Map<Source, Long> sequences = new HashMap<>();
+        private final Map<Source, List<Message>> streams = new HashMap<>();
 
         /** Known once any listener has got a message. */
-        private final Map<Source, Session> sessions = new HashMap<>();
+        private final Map<Source, Session> sessions = new LinkedHashMap<>();
 
         Message add(Instance publisher, String topic, Duration now) {
-            long sequence = sequences.merge(new Source(publisher, topic), 1L, Long::sum);
-            Message message = new Message(messages.size(), publisher, topic, sequence, now);
+            List<Message> stream = streams.computeIfAbsent(new Source(publisher, topic), source -> new ArrayList<>());
+            Message message = new Message(messages.size(), publisher, topic, stream.size() + 1L, now);
+            stream.add(message);
             messages.add(message);
             return message;
         }
@@ -48,12 +56,14 @@ final class TopicReader implements TopicListener<Integer> {
     private final Stage stage;
     private final Ledger ledger;
     private final String topic;
+    private final IntPredicate reads;
     private final int firstWanted;
     private final BitSet got = new BitSet();
     private final Map<Session, Span> spans = new HashMap<>();
     private final Map<String, Integer> lastProcess = new HashMap<>();
 
-    TopicReader(Stage stage, Ledger ledger, Instance instance, String topic) {
+    TopicReader(Stage stage, Ledger ledger, Instance instance, String topic, IntPredicate reads) {
+        this.reads = reads;
         this.stage = stage;
         this.ledger = ledger;
         this.instance = instance;
@@ -97,14 +107,42 @@ final class TopicReader implements TopicListener<Integer> {
         }
         advance(session, heard.sequence(), heard.sequence());
         got.set(message.number);
+        var unused = forbidsGap(message);
     }
 
     @Override
     public void onGap(Gap gap) {
-        advance(new Session(gap.publisher(), gap.session()), gap.first(), gap.last());
+        Session session = new Session(gap.publisher(), gap.session());
+        advance(session, gap.first(), gap.last());
+        ledger.sessions.forEach((source, known) -> {
+            if (known.equals(session) && source.topic.equals(topic)) {
+                for (Message message :
+                        requireNonNull(ledger.streams.get(source)).subList((int) gap.first() - 1, (int) gap.last())) {
+                    if (forbidsGap(message)) {
+                        throw stage.violation(
+                                instance, "a listener gets a gap for a message that its publisher keeps\n" + message);
+                    }
+                }
+            }
+        });
+    }
+
+    private boolean forbidsGap(Message message) {
+        return wants(message)
+                && stage.owes(
+                        Promise.GAP_HAS_CAUSE,
+                        Excuse.UNREADABLE
+                                .when(!reads.test(message.number))
+                                .or(Conditions.ended(message.publisher, instance))
+                                .or(Excuse.FORGOTTEN.when(
+                                        stage.now().minus(message.at).compareTo(KEPT) >= 0))
+                                .or(Conditions.unlisted(stage, message.publisher, instance, stage.now()))
+                                .or(Excuse.CUT.when(
+                                        !stage.connected(message.publisher.machine(), instance.machine()))));
     }
 
     private void advance(Session session, long first, long last) {
+        stage.checks(Promise.TOPIC_IN_ORDER);
         Span before = spans.getOrDefault(session, new Span(first, first - 1));
         if (first != before.last + 1) {
             throw stage.violation(

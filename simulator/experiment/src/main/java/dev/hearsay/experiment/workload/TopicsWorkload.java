@@ -19,7 +19,9 @@ import java.util.Set;
  * <ul>
  *   <li>a listener gets each session's messages and gaps in order, without repetitions or holes, and no message of a
  *       publisher after one of its next process;
- *   <li>a message reaches a listener within half a minute while the cluster is sound, dropped connections included;
+ *   <li>a message reaches a listener within half a minute while its process and the publisher reach each other, whatever happens
+ *       to the others, and after dropped connections;
+ *   <li>a gap stands only for a message that is unreadable or old, or whose publisher has ended;
  *   <li>in the end a listener has each message since its subscription, or a gap, if the publisher still runs or another
  *       listener that got the message still listens;
  *   <li>each future of a running publisher completes.
@@ -27,9 +29,6 @@ import java.util.Set;
  */
 public final class TopicsWorkload implements WorkloadType {
     private static final Duration DELIVERY = Duration.ofSeconds(30);
-
-    /** After this time without a fault, members that know each other also know each other's subscriptions. */
-    private static final Duration SETTLED = Duration.ofMinutes(1);
 
     @Override
     public String key() {
@@ -133,12 +132,14 @@ public final class TopicsWorkload implements WorkloadType {
                 throw stage.violation(awaitingFutures.get(0), "a publisher's future never completes");
             }
             for (TopicReader.Message message : ledger.messages) {
-                if (message.publisher().isUp() || subscribers.stream().anyMatch(each -> each.reader.got(message))) {
-                    for (Subscriber each : subscribers) {
-                        if (each.reader.wants(message) && !each.reader.accountsFor(message)) {
-                            throw stage.violation(
-                                    each.reader.instance, "a listener has neither a message nor a gap\n" + message);
-                        }
+                boolean kept =
+                        message.publisher().isUp() || subscribers.stream().anyMatch(each -> each.reader.got(message));
+                for (Subscriber each : subscribers) {
+                    if (each.reader.wants(message)
+                            && stage.owes(Promise.TOPIC_COMPLETE, Excuse.ENDED.when(!kept))
+                            && !each.reader.accountsFor(message)) {
+                        throw stage.violation(
+                                each.reader.instance, "a listener has neither a message nor a gap\n" + message);
                     }
                 }
             }
@@ -149,8 +150,8 @@ public final class TopicsWorkload implements WorkloadType {
         }
 
         private void subscribe(Instance instance, String topic) {
-            TopicReader reader = new TopicReader(stage, ledger, instance, topic);
             Numbers codec = new Numbers(stage.dice().chance(20));
+            TopicReader reader = new TopicReader(stage, ledger, instance, topic, codec::reads);
             int history = stage.dice().pick(0, 0, 3, Topic.MAX_HISTORY);
             subscribers.add(new Subscriber(
                     reader, codec, instance.cluster().topic(topic, codec).subscribe(history, reader)));
@@ -189,11 +190,7 @@ public final class TopicsWorkload implements WorkloadType {
                     .topic(message.topic())
                     .publish(ByteBuffer.allocate(bytes).putInt(message.number()).array())
                     .whenComplete((done, failure) -> awaitingFutures.remove(publisher));
-            List<Instance> all = stage.instances();
-            if (!historyMayFillLink()
-                    && all.stream().allMatch(one -> all.stream().allMatch(other -> Conditions.knows(one, other)))) {
-                stage.after(DELIVERY, () -> checkDelivery(message));
-            }
+            stage.after(DELIVERY, () -> checkDelivery(message));
         }
 
         /**
@@ -207,16 +204,19 @@ public final class TopicsWorkload implements WorkloadType {
         }
 
         private void checkDelivery(TopicReader.Message message) {
-            Duration since = message.at().minus(SETTLED);
-            if (!stage.disturbedSince(
-                    since,
-                    each -> each.kind() != Kind.DROPPED_CONNECTIONS
-                            || each.from().compareTo(message.at()) > 0)) {
-                for (Subscriber each : subscribers) {
-                    if (each.reader.wants(message) && each.codec.reads(message.number()) && !each.reader.got(message)) {
-                        throw stage.violation(
-                                each.reader.instance, "a message does not arrive in a sound cluster\n" + message);
-                    }
+            Instance publisher = message.publisher();
+            for (Subscriber each : subscribers) {
+                Instance listener = each.reader.instance;
+                if (!each.reader.wants(message) || !each.codec.reads(message.number())) {
+                    continue;
+                }
+                Excuse excuse = Conditions.ended(publisher, listener)
+                        .or(Conditions.between(stage, publisher, listener, message.at()))
+                        .or(Conditions.unlisted(stage, publisher, listener, message.at()))
+                        .or(Conditions.dropped(stage, publisher, listener, message.at()))
+                        .or(Excuse.FULL_LINK.when(historyMayFillLink()));
+                if (stage.owes(Promise.TOPIC_DELIVERS, excuse) && !each.reader.got(message)) {
+                    throw stage.violation(listener, "a message does not arrive between sound members\n" + message);
                 }
             }
         }

@@ -1,11 +1,10 @@
 package dev.hearsay.sim.cluster;
 
-import dev.hearsay.core.Prng;
-import dev.hearsay.wire.Trailer;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.state.StateConfig;
@@ -15,6 +14,7 @@ import dev.hearsay.sim.SimulationBuilder;
 import dev.hearsay.sim.Zones;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
 import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
 import java.util.Arrays;
@@ -203,7 +203,7 @@ public final class SimulatedClustersBuilder {
     SimulationBuilder.Announced announced(int node, int start) {
         Bytes meta = votersOf(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
-return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
+        return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }
 
     private Voters votersOf(int node) {

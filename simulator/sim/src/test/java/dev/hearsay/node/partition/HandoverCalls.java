@@ -34,13 +34,14 @@ public final class HandoverCalls {
 
     /** Returns, for example, {@code [p0 none, p1 v2 active]}, where v2 has been handed over twice. */
     private static String items(byte[] inventory) {
-        return new InventoryCodec(0, 0).decode(inventory).items().stream()
-                .map(item -> "p" + item.partition()
-                        + (item.lineage().equals(Lineage.NONE)
-                                ? " none"
-                                : " v" + item.lineage().handovers())
-                        + (item.active() ? " active" : "")
-                        + (item.reserved() ? " reserved" : ""))
-                .collect(Collectors.joining(", ", "[", "]"));
+        return new InventoryCodec(0, 0)
+                .decode(inventory).items().stream()
+                        .map(item -> "p" + item.partition()
+                                + (item.lineage().equals(Lineage.NONE)
+                                        ? " none"
+                                        : " v" + item.lineage().handovers())
+                                + (item.active() ? " active" : "")
+                                + (item.reserved() ? " reserved" : ""))
+                        .collect(Collectors.joining(", ", "[", "]"));
     }
 }

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
             "",
             "Makes random scenarios and runs them: clusters of any kind, with overlapping faults and operators' actions. "
                     + "Workloads check the promises of the library. All invariants are checked after every "
-                    + "input, and in the end all members must agree. A failing scenario is shrunk and saved.",
+                    + "input, and in the end all members must agree. A failing scenario is shrunk and saved. "
+                    + "A table at the end shows how often each promise was checked, and how often it was excused.",
             ""
         },
         footer = {
@@ -145,7 +146,8 @@ final class SimFuzzCommand extends SimTask {
         out.println("Seed " + plan.seed() + ", at most " + plan.members() + " members");
         try (FuzzLine line = new FuzzLine(err, Terminal.err(), plan.runs(), System::nanoTime)) {
             FuzzFindings findings = new FuzzFindings(runner, reducing, kept, out, line);
-            Fuzzer.Result result = new Fuzzer(runner, plan, findings::save).run(state -> {
+            Fuzzer fuzzer = new Fuzzer(runner, plan, findings::save);
+            Fuzzer.Result result = fuzzer.run(state -> {
                 if (keepGoing) {
                     findings.report();
                 }
@@ -153,6 +155,7 @@ final class SimFuzzCommand extends SimTask {
             });
             findings.report();
             line.clear();
+            fuzzer.coverage().table().forEach(out::println);
             out.println(summary(result));
             return result.findings().isEmpty() ? PASSED : FAILED;
         } catch (UncheckedIOException e) {
