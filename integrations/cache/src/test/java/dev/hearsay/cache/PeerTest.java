@@ -18,7 +18,7 @@ class PeerTest {
     private final Peer peer = new Peer(new Group(null, "group", 2 * SECOND, 60 * SECOND, () -> 0), 0, true);
 
     PeerTest() {
-        peer.receive(heartbeat(SESSION, HEARD, false), 1, true, HEARD, caches);
+        peer.receive(heartbeat(SESSION, HEARD, false), null, true, HEARD, caches);
     }
 
     private static Heartbeat heartbeat(long session, long sentNanos, boolean retired) {
@@ -26,7 +26,7 @@ class PeerTest {
     }
 
     private void receive(Heartbeat heartbeat) {
-        peer.receive(heartbeat, 1, false, HEARD + SECOND, caches);
+        peer.receive(heartbeat, null, false, HEARD + SECOND, caches);
     }
 
     @Test

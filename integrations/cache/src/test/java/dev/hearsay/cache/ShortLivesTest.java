@@ -92,4 +92,14 @@ class ShortLivesTest {
         sim.crash(1).run(ofSeconds(30));
         assertEquals("kept", reader.getIfPresent(1));
     }
+
+    @Test
+    void aNewcomerThatChangesItsTagsClearsNoCache() {
+        sim.await(sim.cluster(2).join("n0"), ofSeconds(5));
+        reader.get(0, same -> "kept");
+        for (int load = 0; load < 12; load++) {
+            sim.run(ofSeconds(5)).await(sim.cluster(2).tag("load", "" + load), ofSeconds(5));
+        }
+        assertEquals("kept", reader.getIfPresent(0));
+    }
 }

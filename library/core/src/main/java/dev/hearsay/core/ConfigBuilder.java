@@ -302,7 +302,8 @@ public final class ConfigBuilder {
 
     /**
      * How often a push/pull with a random failed member is tried, with the probability failed / live, so that a long
-     * partition heals by itself (Serf {@code ReconnectInterval}). 0: never. Default 30 s.
+     * partition heals by itself (Serf {@code ReconnectInterval}). Failed members are also pinged every few
+     * protocol periods, which is faster wherever packets get through. 0: neither. Default 30 s.
      */
     public ConfigBuilder reconnectInterval(Duration value) {
         reconnectInterval = nanos("reconnectInterval", value, 0);

@@ -72,7 +72,8 @@ public final class SharedState {
     /** Creates the components of a node whose membership knows of processes that wait for the names of members. */
     public SharedState(NodeContext node, StateConfig config, @Nullable Membership membership) {
         long random = node.random().nextLong() | 1;
-        long process = node.peers().process(membership.self().meta());
+        long process =
+                membership == null ? 0 : node.peers().process(membership.self().meta());
         // Others see from the upper half which process has written a fact.
         this.replica = process == 0 ? random : process << Integer.SIZE | (random & 0xFFFF_FFFFL);
         this.table = new StateTable(replica);

@@ -6,6 +6,8 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.membership.ProcessId;
+import dev.hearsay.node.runtime.ApiConversion;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -46,6 +48,10 @@ public final class Link {
     private @Nullable Connection connection;
     private @Nullable Address address;
     private String member = "";
+
+    /** The member's process as it was listed when the connection began. */
+    private ProcessId process = ApiConversion.process(null);
+
     private Phase phase = Phase.CLOSED;
     private Runnable cancelTimer = () -> {};
     private int turn;
@@ -130,6 +136,7 @@ public final class Link {
     void dial(String name, Address to) {
         member = name;
         address = to;
+        process = ApiConversion.process(links.loop.member(name));
         chunksIn = 0;
         chunksOut = 0;
         begin();
@@ -179,6 +186,7 @@ public final class Link {
         if (phase == Phase.AWAITING_ADMISSION) {
             if (known != null) {
                 address = known.address();
+                process = ApiConversion.process(known);
                 control(Chunks.WELCOME, Frame.EMPTY);
                 enter(Phase.OPEN);
                 links.onAdmitted(this);
@@ -187,6 +195,9 @@ public final class Link {
             fail("it has failed");
         } else if (!known.address().equals(requireNonNull(address))) {
             fail("it has moved to " + known.address());
+        } else if (process.isAnnounced() && ApiConversion.process(known).restartedSince(process)) {
+            // It is not failed, because the new process may have connected ahead of the news.
+            links.stopSendingOn(this);
         }
     }
 

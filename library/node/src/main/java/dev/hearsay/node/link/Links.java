@@ -90,7 +90,7 @@ public final class Links {
 
     /**
      * Like {@link #to}, but also dials a member that has failed or left. That is only this node's belief, and after a
-     * split it may take gossip a minute to correct it.
+     * split it may take membership a few seconds to correct it.
      */
     public Link toLastAddress(String member) {
         Member known = loop.member(member);
@@ -250,10 +250,15 @@ public final class Links {
         List.copyOf(listeners).forEach(receiver -> receiver.onWritable(link));
     }
 
-    void onClosed(Link link) {
-        all.remove(link);
+    /** Makes the next frame to the member open another link. */
+    void stopSendingOn(Link link) {
         sending.remove(link.member(), link);
         insisting.remove(link.member(), link);
+    }
+
+    void onClosed(Link link) {
+        all.remove(link);
+        stopSendingOn(link);
         counters.add(LinkCount.LINKS, -1);
     }
 

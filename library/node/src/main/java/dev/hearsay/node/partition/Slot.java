@@ -101,13 +101,18 @@ final class Slot {
         }
     }
 
-    /** Returns whether a peer was seen working on the partition, so that no member that cannot be asked is. */
+    /** Returns whether a peer was seen working on the latest copy, so that no member that cannot be asked is. */
     boolean foundHolder() {
         return answers.stream()
+                .filter(copy -> !isReplaced(copy, answers))
                 .anyMatch(copy -> copy.item.active()
                         || transfer(copy)
                                 .filter(begun -> begun.copy.item.active())
                                 .isPresent());
+    }
+
+    private static boolean isReplaced(Copy copy, List<Copy> all) {
+        return all.stream().anyMatch(other -> other.item.history().replaces(copy.item.history()));
     }
 
     private Optional<Transfer> transfer(Copy copy) {
@@ -130,8 +135,7 @@ final class Slot {
                 .forEach(all::add);
         rivals = all.stream()
                 .filter(copy -> copy.item.history().exists())
-                .filter(copy -> (copy.item.active() && answers.contains(copy))
-                        || all.stream().noneMatch(other -> other.item.history().replaces(copy.item.history())))
+                .filter(copy -> (copy.item.active() && answers.contains(copy)) || !isReplaced(copy, all))
                 .sorted((one, other) -> Long.signum(
                         one.item.history().beganNanos() - other.item.history().beganNanos()))
                 .toList();

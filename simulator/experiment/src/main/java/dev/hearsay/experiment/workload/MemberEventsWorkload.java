@@ -166,7 +166,7 @@ public final class MemberEventsWorkload implements WorkloadType {
                     stage.now().minusNanos(stage.config().flapMaxHoldNanos()).minus(LATE_FLAP);
             for (Instance other : stage.instances()) {
                 if (observer.lastDamped.getOrDefault(other.name(), due).compareTo(due) < 0
-                        && stage.owesAtTick(
+                        && stage.owes(
                                 Promise.DAMPING_ENDS,
                                 Excuse.RECENT_FAULT.when(!Conditions.sound(stage, instance, due)
                                         || !Conditions.sound(stage, other, due)))

@@ -19,6 +19,9 @@ final class PartitionStates {
     /** Ages are exact up to the time that messages take. */
     private static final Duration PRECISION = Duration.ofSeconds(2);
 
+    /** The states of a process that is paused for longer may count as new. */
+    private static final Duration FROZEN = Duration.ofSeconds(75);
+
     /** @param earliest and {@code latest} bound when the node began it, as a callback may be late */
     record Beginning(Duration earliest, Duration latest, int process) {}
 
@@ -120,7 +123,11 @@ final class PartitionStates {
                     && rivals.stream()
                             .anyMatch(each -> !each.equals(oldest)
                                     && each.earliest.minus(oldest.latest).compareTo(margin) < 0);
-            if (stage.owes(Promise.STATE_SURVIVES_SPLIT, excuse.or(Excuse.SAME_AGE.when(close)))
+            if (stage.owes(
+                            Promise.STATE_SURVIVES_SPLIT,
+                            excuse.or(Excuse.SAME_AGE.when(close))
+                                    .or(Excuse.STALLED.when(
+                                            !merges && stalls(oldest.earliest).compareTo(FROZEN) > 0)))
                     && !held.containsAll(promised())) {
                 throw stage.violation(
                         holder,

@@ -111,6 +111,8 @@ final class PartitionsRun implements WorkloadRun {
         Duration mapAgreedAt = stage.now();
         Duration mapChangedAt = stage.now();
         long mapVersion;
+        List<Instance> listed = List.of();
+        Duration listChangedAt = stage.now();
 
         Worker(Instance instance) {
             Partitions.Builder builder = Partitions.of(instance.cluster())
@@ -505,8 +507,13 @@ final class PartitionsRun implements WorkloadRun {
         List<Instance> listed = stage.instances().stream()
                 .filter(other -> stage.listsSince(owner, other, stage.now()))
                 .toList();
+        if (!listed.equals(worker.listed)) {
+            worker.listed = listed;
+            worker.listChangedAt = stage.now();
+        }
         Excuse excuse = Excuse.RECENT_FAULT
-                .when(workers.values().stream()
+                .when(worker.listChangedAt.compareTo(since) >= 0
+                        || workers.values().stream()
                                 .anyMatch(each -> listed.contains(each.instance)
                                         && (each.mapChangedAt.compareTo(since) >= 0
                                                 || each.mapVersion != worker.mapVersion))

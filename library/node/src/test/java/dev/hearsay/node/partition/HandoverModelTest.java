@@ -1,0 +1,42 @@
+package dev.hearsay.node.partition;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.node.Spin;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Has the model checker Spin search all states of {@code handover.pml}. */
+@Tag("slow")
+class HandoverModelTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void noStateHasTwoHoldersOrLosesTheState() throws Exception {
+        String report = new Spin(folder).search("handover.pml", "-O1", "-DCHANGES=5");
+        assertTrue(report.contains("errors: 0"), report);
+        assertFalse(report.contains("Search not completed") || report.contains("too small"), report);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "NO_RESERVATION",
+                "SURVEY_OUTLIVES_MAP",
+                "NO_FAILOVER_DELAY",
+                "GIVES_TWICE",
+                "GIVES_BEFORE_RELEASE",
+                "DROPS_WHEN_GIVEN",
+                "TRUSTS_SLOW_SURVEY"
+            })
+    void eachRuleIsNeeded(String fault) throws Exception {
+        String report = new Spin(folder).search("handover.pml", "-O0", "-D" + fault);
+        assertTrue(report.contains("assertion violated"), report);
+    }
+}

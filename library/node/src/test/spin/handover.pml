@@ -1,0 +1,139 @@
+/*
+ * The handover of one partition among three members: the states of Slot, and the rules of Handover.
+ *
+ * Each member has its own opinion of who the owner is, which may change at any step. Any survey or transfer may fail,
+ * and a take may arrive after its sender has given up. Member 2 may pause once, for less than the failover delay: the
+ * others then go on without its answers, and list it again when it resumes.
+ *
+ * Checked: there are never two holders, and each holder gets the state of the last release. Splits and crashes, which
+ * the promises exclude, are left to the simulator. Each macro in an #ifndef plants a fault.
+ */
+#define N 3
+#define me _pid
+#define NOBODY N
+#ifndef CHANGES
+#define CHANGES 4
+#endif
+
+mtype = { NONE, ASKING, TAKING, ACTIVE, DRAINING, RELEASED };
+
+mtype slot[N] = { ACTIVE, NONE, NONE };
+byte owner[N];
+byte copy[N] = { 1, 0, 0 }; /* the number of handovers of its copy; 0 for none */
+byte taker[N] = NOBODY;
+byte asked[N];              /* a bit for each peer that has answered the survey */
+byte best[N];               /* the latest copy among the answers, */
+byte source[N];             /* who has it, */
+bool found[N];              /* and whether that member was working on it */
+bool slow[N];               /* whether the survey has lasted through a pause */
+bool granted[N];
+byte latest = 1;
+byte changes;
+byte pause;                 /* 0 before, 1 during, 2 after */
+
+#define silent(m) (m == 2 && pause == 1)
+#define answered(m) (m == me || silent(m) || (asked[me] >> m & 1))
+#define working(m) (slot[m] == ACTIVE || slot[m] == DRAINING)
+
+inline forget(m) {
+    asked[m] = 0; best[m] = 0; source[m] = 0; found[m] = false; slow[m] = false; granted[m] = false
+}
+
+inline cancel(m) {
+    if
+    :: slot[m] == ASKING || slot[m] == TAKING -> slot[m] = (copy[m] > 0 -> RELEASED : NONE)
+    :: else
+    fi;
+    forget(m)
+}
+
+inline give(m) {
+    taker[m] = me;
+    slot[m] = (slot[m] == ACTIVE -> DRAINING : slot[m])
+}
+
+inline survey(m) {
+    if
+#ifndef NO_RESERVATION
+    :: owner[m] == m -> cancel(me)
+#endif
+    :: else ->
+        asked[me] = asked[me] | 1 << m;
+        if
+        :: copy[m] > best[me] -> best[me] = copy[m]; source[me] = m; found[me] = (slot[m] == ACTIVE)
+        :: else
+        fi
+    fi
+}
+
+inline changeMap(m) {
+    changes++;
+    owner[me] = m;
+#ifndef SURVEY_OUTLIVES_MAP
+    if
+    :: (slot[me] == TAKING && best[me] > copy[me] && copy[source[me]] == best[me] && owner[source[me]] != source[me]
+       && taker[source[me]] == NOBODY && !silent(source[me])) -> give(source[me])
+    :: true
+    fi;
+    cancel(me)
+#endif
+}
+
+#define NEXT ((me + 1) % N)
+#define LAST ((me + 2) % N)
+
+active [N] proctype member() provided (!silent(me)) {
+end:
+    do
+    :: atomic { changes < CHANGES -> if :: changeMap(0) :: changeMap(1) :: changeMap(2) fi }
+    :: d_step { owner[me] == me && (slot[me] == NONE || slot[me] == RELEASED) -> slot[me] = ASKING }
+    :: d_step { slot[me] == ASKING && !answered(NEXT) -> survey(NEXT) }
+    :: d_step { slot[me] == ASKING && !answered(LAST) -> survey(LAST) }
+    :: d_step { slot[me] == ASKING || slot[me] == TAKING -> cancel(me) }
+    :: d_step {
+        (slot[me] == ASKING && answered(0) && answered(1) && answered(2) && (found[me] || !slow[me])
+#ifndef NO_FAILOVER_DELAY
+        && (found[me] || pause != 1)
+#endif
+        ) -> slot[me] = TAKING
+       }
+    :: d_step {
+        (slot[me] == TAKING && best[me] > copy[me] && !granted[me] && !silent(source[me])
+        && copy[source[me]] == best[me] && owner[source[me]] != source[me]
+#ifndef GIVES_TWICE
+        && (!found[me] || taker[source[me]] == NOBODY || taker[source[me]] == me)
+#endif
+        ) -> give(source[me]); granted[me] = true
+       }
+    :: d_step { slot[me] == DRAINING -> slot[me] = RELEASED }
+    :: d_step {
+        slot[me] == TAKING && (best[me] <= copy[me] || (granted[me]
+#ifndef GIVES_BEFORE_RELEASE
+            && (slot[source[me]] != DRAINING || copy[source[me]] != best[me])
+#endif
+        )) ->
+        assert(!working(0) && !working(1) && !working(2));
+        assert(best[me] == latest || copy[me] == latest);
+        latest++; copy[me] = latest; slot[me] = ACTIVE; taker[me] = NOBODY; forget(me)
+       }
+    :: d_step {
+        (slot[me] == RELEASED && owner[me] != me
+#ifndef DROPS_WHEN_GIVEN
+        && slot[owner[me]] == ACTIVE && copy[owner[me]] > copy[me]
+#endif
+        ) -> slot[me] = NONE; copy[me] = 0; taker[me] = NOBODY
+       }
+    od
+}
+
+active proctype pauses() {
+    pause = 1;
+    d_step {
+        pause = 2;
+        cancel(0);
+        cancel(1);
+#ifndef TRUSTS_SLOW_SURVEY
+        slow[2] = (slot[2] == ASKING)
+#endif
+    }
+}

@@ -1,0 +1,82 @@
+package dev.hearsay.experiment.workload;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.experiment.fuzz.Fuzzer;
+import dev.hearsay.experiment.fuzz.RandomScenario;
+import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.scenario.ScenarioFile;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the checkers switched on. A wider excuse lowers a promise's share, and fails this test. */
+class CoverageTest {
+    private static final int RUNS_OF_EACH_WORKLOAD = 16;
+
+    /** Random scenarios rarely damp a member. */
+    private static final String FLAPPING = """
+            name: flapping
+            duration: 5m
+            cluster: {members: 5}
+            faults:
+              - {at: 10s, for: 7s, every: 17s, times: 4, pause: n4}
+            workload:
+              member-events: {}
+            """;
+
+    @Tag("slow")
+    @Test
+    void eachWorkloadPassesAndEachPromiseKeepsItsFloor() throws Exception {
+        Coverage coverage = new Coverage();
+        for (String workload : RandomScenario.workloads()) {
+            Fuzzer fuzzer = new Fuzzer(
+                    new SimulatorRunner(),
+                    new Fuzzer.Plan(1, RUNS_OF_EACH_WORKLOAD, Duration.ZERO, 7, 1, false, List.of(workload)));
+            assertEquals(List.of(), fuzzer.run(state -> {}).findings());
+            coverage.add(fuzzer.coverage());
+        }
+        assertEquals(
+                Optional.empty(),
+                new SimulatorRunner()
+                        .run(ScenarioFile.read("flapping", FLAPPING), 1, coverage)
+                        .failure());
+
+        Properties floors = new Properties();
+        try (InputStream in = CoverageTest.class.getResourceAsStream("floors.properties")) {
+            floors.load(in);
+        }
+        List<String> below = Arrays.stream(Promise.values())
+                .filter(promise ->
+                        coverage.percentChecked(promise) < Integer.parseInt(floors.getProperty(promise.name(), "100")))
+                .map(promise -> promise + "=" + coverage.percentChecked(promise))
+                .toList();
+        assertEquals(List.of(), below, String.join("\n", coverage.table()));
+    }
+
+    @Test
+    void theManualExplainsEachExcuse() throws IOException {
+        String page = Files.readString(Path.of("../../docs/guarantees.md"));
+        for (Excuse excuse : Excuse.values()) {
+            assertTrue(excuse == Excuse.NONE || page.contains("\n| " + excuse.text() + " | "), excuse::text);
+        }
+    }
+
+    @Test
+    void theTableHasTheShareAndTheCommonestExcuseFirst() {
+        Coverage coverage = new Coverage();
+        List.of(Excuse.NONE, Excuse.CUT, Excuse.FULL_LINK, Excuse.FULL_LINK)
+                .forEach(excuse -> coverage.count(Promise.CALL_SUCCEEDS, excuse));
+        assertEquals(
+                "a call succeeds|progress|1|3|25 %|full link 2; cut 1",
+                coverage.table().get(1).replaceAll("  +", "|"));
+    }
+}
