@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("19801b08b7dc9c78", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("f31f67189f37a06b", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test

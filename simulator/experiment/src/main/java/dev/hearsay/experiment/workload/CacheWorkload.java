@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.experiment.Dice;
@@ -97,6 +98,7 @@ public final class CacheWorkload implements WorkloadType {
         private final List<Change> changes = new ArrayList<>();
         private final Map<Integer, List<Instance>> witnessesOfLeave = new LinkedHashMap<>();
         private Duration workedAt = Duration.ZERO;
+        private Duration dampedAt = NEVER;
         private Duration regroupedAt = Duration.ZERO;
 
         /** By machine, until when the others may wait for its last process. */
@@ -203,6 +205,7 @@ public final class CacheWorkload implements WorkloadType {
                                 awaitedUntil.values().stream().anyMatch(until -> until.compareTo(since) >= 0)))
                         .or(Excuse.STARTING.when(
                                 regroupedAt.compareTo(since.plus(CONTACT).minus(TRANSIT)) >= 0))
+                        .or(Excuse.UNLISTED.when(dampedAt.compareTo(since) >= 0))
                         .or(Excuse.LOSS.when(stage.network().loss() > 0))
                         .or(Excuse.FULL_LINK.when(
                                 !stage.alone() && stage.network().bandwidth() > 0));
@@ -268,6 +271,9 @@ public final class CacheWorkload implements WorkloadType {
             Duration now = stage.now();
 
             for (Instance reader : readers()) {
+                if (reader.cluster().members().stream().anyMatch(ClusterMember::damped)) {
+                    dampedAt = now;
+                }
                 for (Instance writer : stage.instances()) {
                     Pair pair = new Pair(reader.id(), writer.id());
                     Contact known = contacts.getOrDefault(pair, new Contact(now, NEVER));

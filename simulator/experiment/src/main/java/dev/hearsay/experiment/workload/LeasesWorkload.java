@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>the lease never has two holders, and each has a higher token than the last, unless a wall clock was set;
  *   <li>it has a holder within 10 s whenever a majority of the voters reach each other without a fault. Longer terms and
- *       strays add their waits, and a stray that is down excuses the voters;
+ *       strays add their waits;
  *   <li>a stray never gets the lease;
  *   <li>the claim has one holder and rising tokens among members that list each other;
  *   <li>in the end, members that know each other list the claim's one holder.
@@ -116,6 +115,10 @@ public final class LeasesWorkload implements WorkloadType {
         private final List<Holding<Lease>> leases = new ArrayList<>();
         private final List<Holding<Claim>> claims = new ArrayList<>();
         private long leaseToken;
+
+        /** The highest wall clock with which a voter has started, in milliseconds. Tokens resume from there. */
+        private long latestVotersStart;
+
         private Duration leaseGranted = Duration.ZERO;
         private @Nullable Holding<Claim> lastClaim;
 
@@ -134,6 +137,9 @@ public final class LeasesWorkload implements WorkloadType {
 
         @Override
         public void started(Instance instance) {
+            if (instance.machine() < settings.voters(stage.machines())) {
+                latestVotersStart = Math.max(latestVotersStart, instance.clock().millis());
+            }
             instance.scheduler().execute(() -> {
                 competeForLease(instance);
                 competeForClaim(instance);
@@ -242,17 +248,12 @@ public final class LeasesWorkload implements WorkloadType {
                                     .count()
                             > voters / 2)
                     .toList();
-            boolean straysAnswer = IntStream.range(0, stage.machines())
-                    .filter(machine -> settings.isStray(machine, stage.machines()))
-                    .allMatch(machine -> stage.active().stream()
-                            .anyMatch(stray -> stray.machine() == machine
-                                    && majority.stream().allMatch(voter -> reaches(voter, stray, since))));
             LongSummaryStatistics clocks =
                     voting.stream().mapToLong(voter -> voter.clock().millis()).summaryStatistics();
             return Excuse.NO_MAJORITY
                     .when(majority.isEmpty())
-                    .or(Excuse.MISCONFIGURED.when(!straysAnswer))
-                    .or(Excuse.WRONG_CLOCK.when(clocks.getMax() - clocks.getMin() > 5_000))
+                    .or(Excuse.WRONG_CLOCK.when(
+                            clocks.getMax() - clocks.getMin() > 5_000 || clocks.getMin() < latestVotersStart))
                     // The lease may wait in an executor, or be granted to a contender that cannot use it.
                     .or(Excuse.STALLED.when(stage.disturbedSince(
                             since, each -> Conditions.STALLS.contains(each.kind()) && !ENDURED.contains(each.kind()))))

@@ -111,7 +111,7 @@ final class PartitionsRun implements WorkloadRun {
         Duration mapAgreedAt = stage.now();
         Duration mapChangedAt = stage.now();
         long mapVersion;
-        List<Instance> listed = List.of();
+        List<String> listed = List.of();
         Duration listChangedAt = stage.now();
 
         Worker(Instance instance) {
@@ -504,11 +504,15 @@ final class PartitionsRun implements WorkloadRun {
         Duration since = stage.now()
                 .minus(deadLinks ? SETTLING : FAILOVER_DELAY.plus(NEWS))
                 .minus(transfer);
-        List<Instance> listed = stage.instances().stream()
-                .filter(other -> stage.listsSince(owner, other, stage.now()))
+        List<String> names = owner.cluster().members().stream()
+                .filter(Separations::answers)
+                .map(ClusterMember::name)
                 .toList();
-        if (!listed.equals(worker.listed)) {
-            worker.listed = listed;
+        List<Instance> listed = stage.instances().stream()
+                .filter(other -> names.contains(other.name()))
+                .toList();
+        if (!names.equals(worker.listed) || listed.size() < names.size()) {
+            worker.listed = names;
             worker.listChangedAt = stage.now();
         }
         Excuse excuse = Excuse.RECENT_FAULT

@@ -168,7 +168,7 @@ final class Separations {
                                 && !listsFormerAddress(viewer, other)));
     }
 
-    private static boolean answers(ClusterMember member) {
+    static boolean answers(ClusterMember member) {
         return member.status().live() || member.damped();
     }
 }

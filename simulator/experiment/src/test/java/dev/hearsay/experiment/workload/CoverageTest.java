@@ -7,6 +7,7 @@ import dev.hearsay.experiment.fuzz.Fuzzer;
 import dev.hearsay.experiment.fuzz.RandomScenario;
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.scenario.ScenarioFile;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
