@@ -154,7 +154,7 @@ launch() {
     [ -t 2 ] && set -- -Dhearsay.terminal.err=true "$@"
 
     # Java reads arguments and writes output in the locale's encoding: without UTF-8, an event's payload would lose its
-    # letters. The agent's event handlers get back what was there.
+    # letters. Handlers, checks and lock's command get back what was there.
     set -- "$_hs_java" -XX:-UsePerfData -Xshare:auto -Dhearsay.command="$_hs_called" -Dhearsay.lc_all="${LC_ALL-}" "$@"
     export LC_ALL=C.UTF-8
     # A shell starts background jobs with SIGINT ignored, and Java then never hears it: "agent & ... kill -INT" would not leave.

@@ -2,7 +2,7 @@ package dev.hearsay.agent.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import dev.hearsay.agent.UserLocale;
+import dev.hearsay.net.host.UserLocale;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,9 +53,14 @@ final class GuardedProcess implements AutoCloseable {
     private boolean signalled;
     private boolean terminatedAny;
     private final SignalRelay relay = new SignalRelay();
+    private final Inheritance inheritance;
 
     /** Whether TERM has reached the whole process group, so that the children need no second one. */
     private volatile boolean groupTerminated;
+
+    GuardedProcess(Inheritance inheritance) {
+        this.inheritance = inheritance;
+    }
 
     /** Starts the watchdog, unless it runs. Returns false if there is no bash. */
     boolean startWatchdog() {
@@ -78,7 +83,7 @@ final class GuardedProcess implements AutoCloseable {
     /** Starts the command, which may run for so long unless {@link #allow} follows. It must be at least a second. */
     synchronized void start(List<String> command, long token, long nanos) throws IOException {
         tell(Long.toString(TimeUnit.NANOSECONDS.toSeconds(nanos)));
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder = new ProcessBuilder(inheritance.wrap(command)).inheritIO();
         UserLocale.restore(builder.environment());
         builder.environment().put("HEARSAY_LEASE_TOKEN", Long.toString(token));
         builder.environment().put(MARK, id);

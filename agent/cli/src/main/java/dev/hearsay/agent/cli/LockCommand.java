@@ -41,7 +41,7 @@ import picocli.CommandLine.Parameters;
                     + "hangs, the command and its children get TERM, and then KILL, before anybody else can "
                     + "have the lease. Children that outlive the command are ended in the same way.",
             "",
-            "HUP, INT, TERM, USR1, USR2 and ALRM are passed on. A second INT or TERM kills the command.",
+            "HUP, INT, TERM, USR1, USR2 and ALRM are passed on. A second INT or TERM kills the command. QUIT reaches it only through the process group.",
             ""
         },
         footer = {
@@ -175,7 +175,7 @@ final class LockCommand extends ClientCommand {
         DaemonThreads.start("lock", () -> followAgents(agent));
         var unused = decided.completeOnTimeout(null, timeoutNanos, TimeUnit.NANOSECONDS);
         // All that can be prepared is, while another may still hold the name.
-        try (GuardedProcess process = new GuardedProcess()) {
+        try (GuardedProcess process = new GuardedProcess(Inheritance.ofThisProcess())) {
             SIGNALS.forEach((signal, code) -> Signals.on(signal, () -> {
                 process.passSignal(signal);
                 decided.complete(code);
@@ -255,7 +255,7 @@ final class LockCommand extends ClientCommand {
             long sentNanos = System.nanoTime();
             long sentMillis = System.currentTimeMillis();
             Poll poll = leases.poll();
-            if (poll.state() == State.HELD && poll.term().isZero() && (atLeastNanos > 0 || !termFlag.isEmpty())) {
+            if (poll.term().isZero() && (atLeastNanos > 0 || !termFlag.isEmpty())) {
                 problem = "-at-least and -term need an agent of release 0.4 or later";
             } else if (poll.state() == State.HELD) {
                 Duration left = poll.remaining();

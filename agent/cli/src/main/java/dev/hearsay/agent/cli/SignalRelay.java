@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Passes a signal on to a command, unless the command has got it too, as from Ctrl-C or systemd. Java cannot see where a
- * signal was aimed. So an idle {@code cat} runs in the same process group as a witness: a signal to the group ends it.
+ * signal was aimed. So an idle shell runs in the same process group as a witness: a signal to the group ends it.
  * Not thread-safe.
  */
 final class SignalRelay implements AutoCloseable {
@@ -19,11 +19,12 @@ final class SignalRelay implements AutoCloseable {
 
     private @Nullable Process witness;
 
-    /** Starts the witness, unless it runs. Without {@code cat}, every signal is passed on. */
+    /** Starts the witness, unless it runs. Without {@code sh}, every signal is passed on. */
     void prepare() {
         try {
             if (witness == null || !witness.isAlive()) {
-                witness = new ProcessBuilder("cat").start();
+                // The JVM never reports QUIT, so a witness that it had ended would swallow the next signal.
+                witness = new ProcessBuilder("sh", "-c", "trap '' QUIT; read -r line").start();
             }
         } catch (IOException e) {
             witness = null;

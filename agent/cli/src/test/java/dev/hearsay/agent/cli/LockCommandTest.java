@@ -63,7 +63,11 @@ class LockCommandTest {
 
     private Process lock(String rpcFlag, String... args) throws IOException {
         // In a process group of its own, which tests can signal.
-        List<String> command = new ArrayList<>(List.of("setsid"));
+        return lockUnder(List.of("setsid"), rpcFlag, args);
+    }
+
+    private Process lockUnder(List<String> program, String rpcFlag, String... args) throws IOException {
+        List<String> command = new ArrayList<>(program);
         command.addAll(AgentProcess.hearsay("lock", rpcFlag));
         command.addAll(List.of(args));
         locks.add(new ProcessBuilder(command)
@@ -235,6 +239,31 @@ class LockCommandTest {
         lock.toHandle().destroy();
         assertEquals(143, lock.waitFor(), output());
         assertEquals(List.of("up", "USR2", "ALRM", "USR1"), awaitPids(4));
+    }
+
+    @Test
+    void quitToTheGroupReachesTheCommandAndSwallowsNoLaterSignal() throws Exception {
+        String script = "trap 'echo QUIT >>pids' QUIT; echo up >pids; while :; do read -r line; done";
+        Process lock = lock(voter.rpcFlag(), "quit", "--", "sh", "-c", script);
+        awaitPids(1);
+        signal("QUIT", -lock.pid());
+        awaitPids(2);
+        lock.toHandle().destroy();
+        assertEquals(143, lock.waitFor(), output());
+    }
+
+    @Test
+    void commandGetsTheCallersPipes() throws Exception {
+        List<String> shell = List.of("bash", "-c", "\"$@\" <(echo x) 3> >(cat >pids)", "bash");
+        Process lock = lockUnder(shell, voter.rpcFlag(), "pipes", "--", "sh", "-c", "cat \"$0\" >&3");
+        assertEquals(0, lock.waitFor(), output());
+        assertEquals(List.of("x"), awaitPids(1));
+    }
+
+    @Test
+    void commandThatCannotStartGives127() throws Exception {
+        Files.writeString(folder.resolve("text"), "");
+        assertEquals(127, lock(voter.rpcFlag(), "text", "--", "./text").waitFor(), output());
     }
 
     @Test

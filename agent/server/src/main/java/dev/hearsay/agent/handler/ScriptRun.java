@@ -1,6 +1,6 @@
 package dev.hearsay.agent.handler;
 
-import dev.hearsay.agent.UserLocale;
+import dev.hearsay.net.host.UserLocale;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code lock-acquire} takes {@code Name}, {@code Claim} and {@code Try}, and returns at once. {@code Term} and
  *       {@code AtLeast}, the time of a cooldown, are optional and in nanoseconds. A cooldown counts as a holder.
  *   <li>{@code lock-poll} waits briefly for a change. It answers {@code State} ({@code waiting}, {@code taken},
- *       {@code held} or {@code lost}), and if held, {@code Token}, and {@code Remaining} and {@code Term} in nanoseconds.
+ *       {@code held} or {@code lost}), and {@code Term} in nanoseconds. If held, it adds {@code Token} and {@code Remaining}.
  *   <li>{@code lock-problem} answers {@code Problem}: why the voters cannot grant the name, or an empty text.
  *   <li>{@code lock-release} gives it back.
  * </ul>
@@ -129,11 +129,11 @@ final class RpcLock implements AutoCloseable {
 
     private Map<String, @Nullable Object> awaitChange() throws RpcException {
         if (!RpcActions.endsWithin(outcome, POLL_MILLIS)) {
-            return map("State", "waiting");
+            return map("State", "waiting", "Term", term.toNanos());
         }
         Grant grant = outcome.join().orElse(null);
         if (grant == null) {
-            return map("State", "taken");
+            return map("State", "taken", "Term", term.toNanos());
         }
         if (told) {
             RpcActions.endsWithin(grant.ended(), POLL_MILLIS);
@@ -141,7 +141,7 @@ final class RpcLock implements AutoCloseable {
         told = true;
         Duration remaining = grant instanceof Lease lease ? lease.remaining() : CLAIM_PATIENCE;
         if (!grant.isHeld()) {
-            return map("State", "lost");
+            return map("State", "lost", "Term", term.toNanos());
         }
         keepUntil = System.nanoTime() + (grant instanceof Lease ? remaining : CLAIM_LINGER).toNanos();
         return map("Remaining", remaining.toNanos(), "State", "held", "Term", term.toNanos(), "Token", grant.token());

@@ -2,6 +2,7 @@ package dev.hearsay.net.check;
 
 import dev.hearsay.api.service.CheckTarget;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.net.host.UserLocale;
 import dev.hearsay.node.service.CheckRunner.Result;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,8 +59,9 @@ final class ScriptChecks {
 
     private static Result execute(CheckTarget.Script script, Duration timeout)
             throws IOException, InterruptedException {
-        Process process =
-                new ProcessBuilder(script.args()).redirectErrorStream(true).start();
+        ProcessBuilder builder = new ProcessBuilder(script.args()).redirectErrorStream(true);
+        UserLocale.restore(builder.environment());
+        Process process = builder.start();
         try {
             process.getOutputStream().close();
             Output output = new Output();

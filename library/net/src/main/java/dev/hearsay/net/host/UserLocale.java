@@ -1,9 +1,9 @@
-package dev.hearsay.agent;
+package dev.hearsay.net.host;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The launcher gives Java a locale with UTF-8 where the user has another. The user's programs get the user's. */
+/** The agent's launcher gives Java a locale with UTF-8 where the user has another. The user's programs get the user's. */
 public final class UserLocale {
     private UserLocale() {}
 
