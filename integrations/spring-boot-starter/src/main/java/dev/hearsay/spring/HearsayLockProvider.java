@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,8 +34,8 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     /** How long an attempt blocks the scheduler's thread while the node knows that a majority is missing. */
     private static final long BRIEF_MILLIS = 100;
 
-    /** Long enough for the failure detector to give up a silent member. */
-    private static final long STATE_SECONDS = 30;
+    /** The longest wait for one step. A claim ends sooner, and the failure detector gives up a silent member. */
+    private static final long STEP_MILLIS = 35_000;
 
     private final Leases leases;
     private final Leases.WithTerm withTerm;
@@ -46,6 +45,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
     private final JobShutdown shutdown;
     private final boolean claims;
     private final boolean enforcesAtMost;
+    private final boolean sharesState;
 
     HearsayLockProvider(Cluster cluster, HearsayProperties properties, LockNames names, JobShutdown shutdown) {
         this.leases = Leases.of(cluster);
@@ -56,6 +56,7 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         this.shutdown = shutdown;
         this.claims = properties.shedlock() == HearsayProperties.Locks.CLAIMS;
         this.enforcesAtMost = properties.jobs().enforceLockAtMostFor();
+        this.sharesState = cluster.state().config().enabled();
         if (!claims && leases.voters().isEmpty()) {
             throw new InvalidPropertyException(
                     "hearsay.shedlock", "leases need hearsay.voters. Name three members there, or use claims");
@@ -83,12 +84,8 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
                 claims ? leases.tryClaim(name.endsWith("/") ? name + ":" : name) : withTerm.tryHold(name);
         Lock lock = null;
         try {
-            Grant grant = await(request).orElse(null);
+            Grant grant = await(request, "get the lock").orElse(null);
             lock = grant == null ? null : begin(configuration, name, grant, ended);
-        } catch (ExecutionException e) {
-            throw new LockException("The task is skipped: " + e.getCause(), e);
-        } catch (TimeoutException e) {
-            throw new LockException("The task is skipped: the other members have not said when it last ran", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
@@ -99,24 +96,30 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         return lock;
     }
 
-    private <T> T await(CompletableFuture<T> request) throws ExecutionException, InterruptedException {
-        while (true) {
+    /** Waits for a step, and throws {@link LockException} if it fails or a majority is missing. */
+    private <T> T await(CompletableFuture<T> step, String what) throws InterruptedException {
+        for (long waited = 0; waited < STEP_MILLIS; waited += BRIEF_MILLIS) {
             try {
-                return request.get(BRIEF_MILLIS, TimeUnit.MILLISECONDS);
+                return step.get(BRIEF_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (ExecutionException e) {
+                throw new LockException("Cannot " + what + ": " + e.getCause(), e);
             } catch (TimeoutException e) {
                 for (Condition condition : conditions.current()) {
                     if (!claims && condition.name().equals("no_majority")) {
-                        throw new LockException("The task is skipped: " + condition.detail(), e);
+                        throw new LockException("Cannot " + what + ": " + condition.detail(), e);
                     }
                 }
             }
         }
+        throw new LockException("Cannot " + what + " within " + STEP_MILLIS / 1000 + " s");
     }
 
     private @Nullable Lock begin(
             LockConfiguration configuration, String name, Grant grant, CompletableFuture<Void> ended)
-            throws ExecutionException, InterruptedException, TimeoutException {
-        if (hasCooldown(configuration) && cooldowns.isActive(name).get(STATE_SECONDS, TimeUnit.SECONDS)) {
+            throws InterruptedException {
+        if (hasCooldown(configuration)
+                && sharesState
+                && await(cooldowns.isActive(name), "find out when the task last ran")) {
             return null;
         }
         if (!grant.isHeld()) {
@@ -132,14 +135,19 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
         return !configuration.getLockAtLeastFor().isZero();
     }
 
-    private void startCooldown(String name, LockConfiguration configuration) {
+    private void startCooldown(String name, LockConfiguration configuration) throws InterruptedException {
+        if (!sharesState) {
+            // Such applications run their tasks with release 0.3.
+            log.warn(
+                    "lockAtLeastFor of '{}' may end with this process: shared state is switched off",
+                    configuration.getName());
+            return;
+        }
+        CompletableFuture<Void> written = cooldowns.start(name, until(configuration.getLockAtLeastUntil()));
         try {
-            cooldowns
-                    .start(name, until(configuration.getLockAtLeastUntil()))
-                    .orTimeout(STATE_SECONDS, TimeUnit.SECONDS)
-                    .join();
-        } catch (CompletionException | IllegalArgumentException e) {
-            log.warn("lockAtLeastFor of '{}' may end with this process: {}", configuration.getName(), e.getMessage());
+            await(written, "record lockAtLeastFor");
+        } finally {
+            written.cancel(false);
         }
     }
 
@@ -205,18 +213,30 @@ final class HearsayLockProvider implements ExtensibleLockProvider {
             ended.complete(null);
         }
 
+        private boolean isValid() {
+            return grant.isHeld() && !(enforcesAtMost && overdue.getNow(false));
+        }
+
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration longer) {
             // The timer may be late.
-            overdue.complete(until(lockConfiguration.getLockAtMostUntil()).isNegative());
-            boolean expired = overdue.join() && enforcesAtMost;
-            if (expired || !grant.isHeld()) {
+            if (until(lockConfiguration.getLockAtMostUntil()).isNegative()) {
+                overdue.complete(true);
+            }
+            // If this throws, the old lock and its timer stay.
+            if (isValid() && (hasCooldown(longer) || hasCooldown(lockConfiguration))) {
+                try {
+                    startCooldown(name, longer);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                    throw new LockException("Interrupted while extending the lock", e);
+                }
+            }
+            overdue.complete(false);
+            if (!isValid()) {
                 // ShedLock allows no unlock after this.
                 ended.complete(null);
                 return Optional.empty();
-            }
-            if (hasCooldown(longer) || hasCooldown(lockConfiguration)) {
-                startCooldown(name, longer);
             }
             return Optional.of(new Lock(longer, name, grant, ended).watch());
         }

@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.core.state.StateConfig;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +27,7 @@ import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -266,5 +271,66 @@ class ShedLockTest {
                     assertThat(lock(locks, "daily", Duration.ofMinutes(30))).isEmpty();
                     assertThat(output).contains("may end with this process");
                 });
+    }
+
+    @Test
+    void taskIsSkippedIfItsCooldownCannotBeWritten() {
+        claiming()
+                .withBean(
+                        "tiny",
+                        HearsayCustomizer.class,
+                        () -> builder -> builder.state(StateConfig.DEFAULTS.with(state -> state.maxEntries = 1)))
+                .run(context -> {
+                    LockProvider locks = context.getBean(LockProvider.class);
+                    Duration least = Duration.ofMinutes(30);
+                    assertThatThrownBy(() -> lock(locks, "daily", least))
+                            .hasMessageContaining("Cannot record lockAtLeastFor");
+                    SimpleLock plain = lock(locks, "daily", Duration.ZERO).orElseThrow();
+                    assertThatThrownBy(() -> plain.extend(least, least))
+                            .hasMessageContaining("Cannot record lockAtLeastFor");
+                    plain.unlock();
+                });
+    }
+
+    @Test
+    void cooldownIsTakenBackIfTheDiskRefusesIt(@TempDir Path folder) {
+        Path store = folder.resolve("state");
+        claiming()
+                .withBean("store", HearsayCustomizer.class, () -> builder -> builder.stateStore(store))
+                .run(context -> {
+                    Cluster cluster = context.getBean(Cluster.class);
+                    Files.delete(store);
+                    await().atMost(BOUND)
+                            .until(() -> cluster.state()
+                                    .counter("probe")
+                                    .add(1)
+                                    .handle((done, failure) -> failure != null)
+                                    .join());
+                    assertThatThrownBy(() -> lock(context.getBean(LockProvider.class), "daily", Duration.ofMinutes(30)))
+                            .hasMessageContaining("Cannot record lockAtLeastFor");
+                    await().atMost(BOUND)
+                            .until(() -> !Cooldowns.of(cluster)
+                                    .isActive("shedlock:daily")
+                                    .join());
+                });
+    }
+
+    @Test
+    void liveVoterThatCannotVoteEndsAnAttemptBeforeItsTimeout() throws Exception {
+        try (Cluster voter = Hearsay.builder()
+                .name("v")
+                .bind("127.0.0.1:0")
+                .voters("v")
+                .maxLeaseTerm(Duration.ofMinutes(5))
+                .start()) {
+            Contexts.runner()
+                    .withPropertyValues(
+                            "hearsay.voters=v",
+                            "hearsay.max-lease-term=5m",
+                            "hearsay.seeds=127.0.0.1:" + voter.self().address().getPort())
+                    .run(context -> assertThatThrownBy(
+                                    () -> lock(context.getBean(LockProvider.class), "job", Duration.ZERO))
+                            .hasMessageContaining("a lease needs 1 of 1 voters"));
+        }
     }
 }

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.Contexts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -63,5 +67,35 @@ class ActuatorTest {
                             .value());
             assertEquals(0, registry.get("hearsay.encrypted").gauge().value());
         });
+    }
+
+    @Test
+    @Tag("slow")
+    void healthAndEndpointShowALostLeaseAndAMissingMajority() throws Exception {
+        Cluster voter =
+                Hearsay.builder().name("v").bind("127.0.0.1:0").voters("v").start();
+        try {
+            runner.withPropertyValues(
+                            "hearsay.voters=v",
+                            "hearsay.seeds=127.0.0.1:" + voter.self().address().getPort())
+                    .run(context -> {
+                        context.getBean(Leases.class).hold("billing").get(1, TimeUnit.MINUTES);
+                        voter.close();
+                        HealthIndicator indicator = context.getBean(HealthIndicator.class);
+                        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+                            assertThat(indicator.health().getDetails().get("conditions"))
+                                    .asString()
+                                    .contains("no_majority", "v does not answer", "lease_lost", "billing");
+                            assertThat(new HearsayEndpoint(context.getBean(Cluster.class))
+                                            .view()
+                                            .stats())
+                                    .containsEntry("hearsay.condition_no_majority", "1")
+                                    .containsEntry("hearsay.condition_lease_lost", "1");
+                        });
+                        assertEquals("UP", indicator.health().getStatus().getCode(), "a restart would not help");
+                    });
+        } finally {
+            voter.close();
+        }
     }
 }

@@ -44,50 +44,82 @@ public final class Cooldowns {
     }
 
     /**
-     * Completes with whether the name has a cooldown. Before it says no, the node catches up with a majority of the live
-     * voters, or of three members if there are no voters. It waits for a silent member until that counts as failed.
+     * Completes with whether the name has a cooldown. Before it says no, the node catches up with a majority of the voters
+     * that share state, or of three live members if there are no such voters. It waits for a silent member until that
+     * counts as failed. Fails with {@link LeaseException} if it cannot catch up with enough of them.
      */
     public CompletableFuture<Boolean> isActive(String name) {
         return entries.get(requireNonNull(name, "name is null")) != null
                 ? CompletableFuture.completedFuture(true)
-                : catchUp().thenApply(done -> entries.get(name) != null);
+                : catchUp(name).thenApply(done -> entries.get(name) != null);
     }
 
     /**
      * Starts a cooldown in place of any earlier one. A time below a millisecond only ends the earlier one. Fails as a write
-     * to {@link State} does.
+     * to {@link State} does. The job should then not run, so a new cooldown is taken back, as it is when the future is
+     * cancelled.
      */
     public CompletableFuture<Void> start(String name, Duration time) {
-        return requireNonNull(time, "time is null").compareTo(Duration.ofMillis(1)) < 0
-                ? entries.remove(name).thenAccept(removed -> {})
-                : entries.put(name, cluster.self().name(), time);
+        if (requireNonNull(time, "time is null").compareTo(Duration.ofMillis(1)) < 0) {
+            return entries.remove(name).thenAccept(removed -> {});
+        }
+        boolean isNew = entries.get(name) == null;
+        CompletableFuture<Void> written = entries.put(name, cluster.self().name(), time);
+        var unused = written.whenComplete((done, failure) -> {
+            // A write that the disk has refused still spreads.
+            if (failure != null && isNew) {
+                var unusedRemoval = entries.remove(name);
+            }
+        });
+        return written;
     }
 
-    private CompletableFuture<Void> catchUp() {
-        List<String> voters = Leases.of(cluster).voters();
-        List<String> sources = cluster.members().stream()
-                .filter(member ->
-                        member.status().live() && member.capabilities().contains(Capability.STATE))
-                .map(ClusterMember::name)
-                .filter(name -> voters.isEmpty() || voters.contains(name))
-                .limit(Math.max(SOURCES, voters.size()))
-                .toList();
-        if (sources.isEmpty()) {
-            return CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> catchUp(String name) {
+        if (!cluster.state().config().enabled()) {
+            return CompletableFuture.failedFuture(unknown(name, "this member's shared state is switched off"));
         }
+        List<String> sources = sources();
+        int majority = sources.size() / 2 + 1;
         CompletableFuture<Void> enough = new CompletableFuture<>();
-        AtomicInteger needed = new AtomicInteger(sources.size() / 2 + 1);
-        AtomicInteger open = new AtomicInteger(sources.size());
+        AtomicInteger succeeded = new AtomicInteger();
+        AtomicInteger failed = new AtomicInteger();
         for (String source : sources) {
             CompletableFuture<Void> compared = source.equals(cluster.self().name())
                     ? CompletableFuture.completedFuture(null)
                     : cluster.state().caughtUp(source);
             var unused = compared.whenComplete((done, failure) -> {
-                if ((failure == null && needed.decrementAndGet() == 0) || open.decrementAndGet() == 0) {
+                if (failure == null && succeeded.incrementAndGet() == majority) {
                     enough.complete(null);
+                } else if (failure != null && sources.size() - failed.incrementAndGet() < majority) {
+                    enough.completeExceptionally(unknown(
+                            name,
+                            "it needs the state of " + majority + " of " + sources + " (" + failure.getMessage()
+                                    + ")"));
                 }
             });
         }
-        return enough;
+        return sources.isEmpty() ? CompletableFuture.failedFuture(unknown(name, "no member is live")) : enough;
+    }
+
+    private List<String> sources() {
+        List<String> voters = Leases.of(cluster).voters().stream()
+                .filter(voter ->
+                        cluster.member(voter).map(Cooldowns::sharesState).orElse(true))
+                .toList();
+        return !voters.isEmpty()
+                ? voters
+                : cluster.members().stream()
+                        .filter(member -> member.status().live() && sharesState(member))
+                        .map(ClusterMember::name)
+                        .limit(SOURCES)
+                        .toList();
+    }
+
+    private static boolean sharesState(ClusterMember member) {
+        return member.capabilities().contains(Capability.STATE);
+    }
+
+    private static LeaseException unknown(String name, String reason) {
+        return new LeaseException("cannot tell whether '" + name + "' has a cooldown: " + reason);
     }
 }
