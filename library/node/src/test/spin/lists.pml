@@ -5,7 +5,10 @@
  * time. Voters 0 and 1 name one list, and voter 2 the other. All know of each other.
  *
  * An answer may be lost, or be read at any moment of its round. A round spans at most one tick. A voter may stand down at
- * any moment, as in a restart, while its votes run on. Each of the four faults below must break the assertion.
+ * any moment, as in a restart, while its votes run on.
+ *
+ * A fourth member names the list of voter 2, does not vote, and holds that list's lease. Voters 0 and 1 need no answer
+ * from it, unless its term is longer than theirs (LONGER_TERM). Every other macro that is tested below plants a fault.
  */
 
 #define TERM 2
@@ -13,6 +16,18 @@
 #define FOLLOW_AFTER 0
 #else
 #define FOLLOW_AFTER 3
+#endif
+
+#if defined(LONGER_TERM) || defined(IGNORES_LONGER_TERM)
+#define TERM_OF(v) (TERM + LIST(v))
+#else
+#define TERM_OF(v) TERM
+#endif
+
+#ifdef LONGER_TERM
+#define NON_VOTER_YIELDS (_pid == 2 || votesLeft[1] == 0)
+#else
+#define NON_VOTER_YIELDS true
 #endif
 
 #define ASIDE 0
@@ -41,7 +56,7 @@ byte votesLeft[2];  /* by list: ticks until its last vote ends */
 #ifdef NO_WAIT_FOR_OLD_VOTES
 #define WAIT 1
 #else
-#define WAIT (TERM + 1)
+#define WAIT (TERM_OF(_pid) + 1)
 #endif
 
 #define HEAR(v) \
@@ -61,9 +76,9 @@ active [3] proctype voter() {
     HEAR(1)
     HEAR(2)
     :: d_step { (answers[_pid] & RIVALS) == RIVALS && waitLeft[_pid] == 0 -> waitLeft[_pid] = WAIT }
-    :: d_step { waitLeft[_pid] == 1 -> become(ADMITTED) }
+    :: d_step { waitLeft[_pid] == 1 && NON_VOTER_YIELDS -> become(ADMITTED) }
     :: d_step { (answers[_pid] & FELLOWS) != 0 && age[_pid] >= FOLLOW_AFTER -> become(ADMITTED) }
-    :: d_step { standing[_pid] == ADMITTED -> assert(votesLeft[1 - LIST(_pid)] == 0); votesLeft[LIST(_pid)] = TERM }
+    :: d_step { standing[_pid] == ADMITTED -> assert(votesLeft[1 - LIST(_pid)] == 0); votesLeft[LIST(_pid)] = TERM_OF(_pid) }
     od
 }
 

@@ -502,7 +502,8 @@ public final class Hearsay {
             }
             NodeSettings node = settings(Versions.SERF);
             node.meta = Trailer.announceDatacenter(
-                    node.voters.announce(Tags.encode(tags, Capability.ours(node.config, node.state))), node.datacenter);
+                    node.voters.announce(node.name, Tags.encode(tags, Capability.ours(node.config, node.state))),
+                    node.datacenter);
             node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
             return begin(NetCluster.start(node));
         }

@@ -23,6 +23,9 @@ import java.util.Set;
  * length, is skipped. A node that writes a later version writes version 1 as well, so that a cluster can be upgraded
  * one node at a time.
  *
+ * <p>A record of version 9 says that the member is not among the voters that it names. It has their maximum term in
+ * seconds: 2 bytes.
+ *
  * @param capabilities what the member announced and is known here; immutable
  * @param skipped records of versions not known here, and one more if bytes are left that are no record
  * @param restartSeconds within how many seconds a restarting member will be back; 0 if it announces no restart
@@ -41,6 +44,8 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int RESTART_BYTES = 2;
     private static final int VOTERS_VERSION = 3;
     private static final int VOTERS_BYTES = 4;
+    private static final int NON_VOTER_VERSION = 9;
+    private static final int NON_VOTER_BYTES = 2;
     private static final int DATACENTER_VERSION = 4;
     private static final int GROUP_VERSION = 5;
     private static final int GROUP_BYTES = 8;
@@ -80,6 +85,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
             } else if (version != DATACENTER_VERSION
                     && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)
                     && (version != PROCESS_VERSION || end - body != PROCESS_BYTES)
+                    && (version != NON_VOTER_VERSION || end - body != NON_VOTER_BYTES)
                     && (version != GROUP_VERSION || end - body != GROUP_BYTES)) {
                 skipped++;
             }
@@ -137,6 +143,22 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     public static int voters(Bytes meta) {
         int body = find(meta, VOTERS_VERSION, VOTERS_BYTES);
         return body < 0 ? 0 : s32(meta, body);
+    }
+
+    /**
+     * Returns the metadata with the mark of a member that is not among its own voters. The mark is optional, so it leaves
+     * the last quarter of the room to other records.
+     */
+    public static Bytes announceNonVoter(Bytes meta, int maxTermSeconds) {
+        return meta.length() > Limits.META_BYTES / 4 * 3
+                ? meta
+                : append(meta, "the mark of a non-voter", NON_VOTER_VERSION, NON_VOTER_BYTES, maxTermSeconds);
+    }
+
+    /** Returns the maximum term of a member that does not vote, in seconds, or 0 if it may vote. Never throws. */
+    public static int nonVoterTerm(Bytes meta) {
+        int body = find(meta, NON_VOTER_VERSION, NON_VOTER_BYTES);
+        return body < 0 ? 0 : u16(meta, body);
     }
 
     /**

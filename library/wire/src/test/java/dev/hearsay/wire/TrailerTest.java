@@ -119,6 +119,15 @@ class TrailerTest {
     }
 
     @Test
+    void nonVoterAnnouncesItsTermUnlessRoomIsShort() {
+        Bytes meta = Trailer.announceNonVoter(bytes(WEB + FRAMES), 300);
+        assertEquals(bytes(WEB + FRAMES + "48530902012c"), meta);
+        assertEquals(new Trailer(ALL, 0), Trailer.decode(meta));
+        assertEquals(300, Trailer.nonVoterTerm(meta));
+        assertEquals(0, Trailer.nonVoterTerm(Trailer.announceNonVoter(Tags.encode(Map.of("a", "b".repeat(400))), 5)));
+    }
+
+    @Test
     void votersOfAGroupAreHiddenFromOtherGroups() {
         Bytes meta = Trailer.announceGroupVoters(bytes(WEB + FRAMES), -2, -3);
         assertEquals(bytes(WEB + FRAMES + "48530508fffffffefffffffd"), meta);
@@ -176,7 +185,7 @@ class TrailerTest {
     /** Records of later versions. */
     @Provide
     Arbitrary<List<byte[]>> others() {
-        Arbitrary<Integer> versions = Arbitraries.integers().between(6, 255);
+        Arbitrary<Integer> versions = Arbitraries.integers().between(10, 255);
         Arbitrary<byte[]> bodies = Arbitraries.bytes().array(byte[].class).ofMaxSize(30);
         return Combinators.combine(versions, bodies)
                 .as((version, body) -> {

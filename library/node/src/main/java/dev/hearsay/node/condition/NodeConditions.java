@@ -183,7 +183,9 @@ public final class NodeConditions implements Conditions, Feature {
                         ConditionKind.VOTERS_DIFFER,
                         "member '" + member.name() + "' names other voters than " + own.names()
                                 + " or another maximum term, and at most one of the lists grants leases",
-                        "give it the same voters, or have it leave");
+                        member.claimed().live()
+                                ? "give it the same voters, or have it leave"
+                                : "start it with the same voters. If it has stopped for good, remove it with 'hearsay force-leave' or Cluster.forceLeave");
                 return;
             }
         }

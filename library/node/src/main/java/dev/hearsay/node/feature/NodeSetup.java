@@ -54,7 +54,7 @@ public record NodeSetup(
      */
     public Bytes meta(Map<String, String> tags) {
         return Trailer.announceDatacenter(
-                voters.announce(Tags.encode(tags, Capability.ours(config, state))), datacenter);
+                voters.announce(name, Tags.encode(tags, Capability.ours(config, state))), datacenter);
     }
 
     /** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */

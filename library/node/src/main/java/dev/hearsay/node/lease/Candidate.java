@@ -208,6 +208,9 @@ final class Candidate {
         } else if (request.phase == Phase.LAPSING) {
             release(request.id, out);
         } else if (!lapses(request, now, out)) {
+            if (!request.rounds.isEmpty()) {
+                out.stalled();
+            }
             reconnectSilent(request, now, out);
             renew(request, now, out);
         }
@@ -287,6 +290,10 @@ final class Candidate {
                 votes.stream().map(Vote::waitNanos).filter(wait -> wait > 0).toList();
         boolean blocked = !request.freed && !waits.isEmpty() && votes.size() - waits.size() < voters.majority();
         boolean hurries = !request.hurried && round.count(Verdict.BAD_TOKEN) > 0;
+        if (votes.size() < voters.majority()
+                || (!hurries && round.count(Verdict.HELD) + round.count(Verdict.CONTENDED) == 0)) {
+            out.stalled();
+        }
         endAttempt(request, out);
         request.phase = Phase.WAITING;
         request.hurried = hurries && !blocked;

@@ -20,6 +20,9 @@ interface LeaseOutbox {
     /** Replaces the connection to a member, which may be dead or deep in TCP's backoff. */
     void reconnect(String member);
 
+    /** An attempt or a renewal has found no majority, and no other candidate is the cause. */
+    void stalled();
+
     void schedule(Timer timer);
 
     /** A request has got its lease, or has renewed it. */

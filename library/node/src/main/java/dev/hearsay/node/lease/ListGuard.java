@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * keeps granting, and a list that comes later is refused. {@code lists.pml} is the model.
  *
  * <p>A voter first shows that it contends, and then asks the dissenters. So of two rivals, at least one sees the other.
- * Silence is no consent, because a dissenter that has failed may run on beyond a split.
+ * Silence is no consent, because a dissenter that has failed may run on beyond a split. The exception is one that does
+ * not vote and has no longer term: its leases end with the votes of its list, which this voter waits out anyway.
  *
  * <pre>
  * any        -- no majority of its list names that list ---------------&gt; ASIDE
@@ -42,10 +43,12 @@ final class ListGuard {
         ADMITTED
     }
 
+    private record Dissenter(int digest, boolean mustAnswer) {}
+
     private final String self;
     private final Voters voters;
     private final Voter voter;
-    private final Map<String, Integer> dissenters = new TreeMap<>();
+    private final Map<String, Dissenter> dissenters = new TreeMap<>();
     private final Set<String> supporters = new TreeSet<>();
     private final Map<String, Verdict> answers = new TreeMap<>();
 
@@ -69,15 +72,15 @@ final class ListGuard {
         return dissenters.keySet();
     }
 
-    /** Takes the digest of the voters that a member names, or 0 for none. */
-    void onVoters(String member, int digest, Time now, LeaseOutbox out) {
+    /** Takes the digest of the voters that a member names, or 0 for none, and {@link Voters#needConsentOf}. */
+    void onVoters(String member, int digest, boolean mustAnswer, Time now, LeaseOutbox out) {
         boolean undisputed = dissenters.isEmpty();
         dissenters.remove(member);
         supporters.remove(member);
         if (digest == voters.digest() && voters.names().contains(member)) {
             supporters.add(member);
         } else if (digest != voters.digest() && digest != 0 && voters.digest() != 0) {
-            dissenters.put(member, digest);
+            dissenters.put(member, new Dissenter(digest, mustAnswer));
         }
         if (!voters.names().contains(self)) {
             return;
@@ -113,7 +116,7 @@ final class ListGuard {
     }
 
     private void contend(boolean rivalVotes, Time now) {
-        if (!dissenters.keySet().stream().allMatch(member -> answers.get(member) == Verdict.DISAGREES)) {
+        if (!dissenters.entrySet().stream().allMatch(this::standsAside)) {
             clearSince = null;
         } else if (clearSince == null) {
             clearSince = now.nanos();
@@ -126,6 +129,11 @@ final class ListGuard {
                         && now.nanos() - clearSince >= voters.maxTerm().toNanos())) {
             become(Standing.ADMITTED, now);
         }
+    }
+
+    private boolean standsAside(Map.Entry<String, Dissenter> dissenter) {
+        Verdict answer = answers.get(dissenter.getKey());
+        return answer == null ? !dissenter.getValue().mustAnswer : answer == Verdict.DISAGREES;
     }
 
     private boolean votes(String member) {
@@ -155,7 +163,7 @@ final class ListGuard {
         }
         dissenters.entrySet().stream()
                 .limit(MAX_ASKED)
-                .forEach(each -> out.send(each.getKey(), new Survey(round, each.getValue(), Surveys.ANY_NAME)));
+                .forEach(each -> out.send(each.getKey(), new Survey(round, each.getValue().digest, Surveys.ANY_NAME)));
         if (voter.standing() == Standing.CONTENDING) {
             supporters.forEach(member -> out.send(member, new Survey(round, voters.digest(), Surveys.ANY_NAME)));
         }

@@ -6,7 +6,10 @@ import dev.hearsay.node.runtime.NodeLoop;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Keeps the condition {@code no_majority}. It asks the voters only while the member list gives cause. On the loop. */
+/**
+ * Keeps the condition {@code no_majority}. It asks the voters only while the member list or a stalled request gives cause.
+ * The member list alone is late, and never shows a wrong clock or blocked TCP. On the loop.
+ */
 final class MajorityWatch {
     private static final long EVERY = Time.SECOND;
 
@@ -21,6 +24,9 @@ final class MajorityWatch {
     private final long started;
     private boolean watching;
 
+    /** Whether a request has stalled since the last survey that found a majority. */
+    private boolean stalled;
+
     MajorityWatch(NodeLoop loop, BooleanSupplier doubtful, Consumer<Consumer<LeaseStatus>> survey) {
         this.loop = loop;
         this.doubtful = doubtful;
@@ -30,7 +36,7 @@ final class MajorityWatch {
 
     /** Follows a change of the member list. */
     void check() {
-        if (!doubtful.getAsBoolean()) {
+        if (!hasCause()) {
             loop.conditions().clear(ConditionKind.NO_MAJORITY);
         } else if (!watching) {
             watching = true;
@@ -38,8 +44,26 @@ final class MajorityWatch {
         }
     }
 
+    /** Follows a request that has found no majority. */
+    void onStalled() {
+        stalled = true;
+        if (!watching) {
+            ask();
+        }
+    }
+
+    /** Follows a grant, which proves a majority before the next survey does. */
+    void onGranted() {
+        stalled = false;
+        loop.conditions().clear(ConditionKind.NO_MAJORITY);
+    }
+
+    private boolean hasCause() {
+        return stalled || doubtful.getAsBoolean();
+    }
+
     private void ask() {
-        watching = !loop.stopped() && doubtful.getAsBoolean();
+        watching = !loop.stopped() && hasCause();
         if (watching) {
             survey.accept(this::onStatus);
         }
@@ -50,9 +74,12 @@ final class MajorityWatch {
                 .filter(voter ->
                         voter.state() == LeaseStatus.State.READY || voter.state() == LeaseStatus.State.STARTING)
                 .count();
-        if (able > status.voters().size() / 2 || !doubtful.getAsBoolean()) {
+        // Voters that are starting count as missing only if somebody waits for them.
+        boolean ableSoon = able > status.voters().size() / 2;
+        stalled &= status.problem().isPresent();
+        if (!stalled && (ableSoon || !doubtful.getAsBoolean())) {
             loop.conditions().clear(ConditionKind.NO_MAJORITY);
-        } else if (loop.nanoTime() - started < QUIET) {
+        } else if (ableSoon || loop.nanoTime() - started < QUIET) {
             loop.conditions()
                     .raiseQuietly(ConditionKind.NO_MAJORITY, status.problem().orElseThrow(), REMEDY);
         } else {

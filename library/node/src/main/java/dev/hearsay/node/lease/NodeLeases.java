@@ -457,7 +457,7 @@ public final class NodeLeases implements Leases, HandsOver {
         if (member == null) {
             machines.claimant.onMember(name, false, now(), out);
             machines.claimant.onReaped(name);
-            machines.guard.onVoters(name, 0, now(), out);
+            machines.guard.onVoters(name, 0, false, now(), out);
             return;
         }
         Trailer trailer = Trailer.decode(member.meta());
@@ -465,7 +465,11 @@ public final class NodeLeases implements Leases, HandsOver {
         machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
         // A member that has failed may run on beyond a split.
         machines.guard.onVoters(
-                name, member.claimed() == MemberState.LEFT ? 0 : voters.digestOf(member.meta()), now(), out);
+                name,
+                member.claimed() == MemberState.LEFT ? 0 : voters.digestOf(member.meta()),
+                voters.needConsentOf(member.meta()),
+                now(),
+                out);
     }
 
     @Override
@@ -602,6 +606,11 @@ public final class NodeLeases implements Leases, HandsOver {
         }
 
         @Override
+        public void stalled() {
+            loop.command(requireNonNull(majority)::onStalled);
+        }
+
+        @Override
         public void schedule(Timer timer) {
             Runnable fire = () -> {
                 if (!loop.stopped()) {
@@ -616,6 +625,7 @@ public final class NodeLeases implements Leases, HandsOver {
             Request request = requests.get(id);
             if (request != null && request.handle == null) {
                 counters.add(Count.LEASES_HELD, 1);
+                requireNonNull(majority).onGranted();
                 grant(request, new Handle.OfLease(context, request.names.get(0), token, until, () -> release(id)));
             } else if (request != null && request.handle instanceof Handle.OfLease lease && !lease.renew(until)) {
                 lost(id);

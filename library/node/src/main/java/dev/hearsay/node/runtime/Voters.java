@@ -132,12 +132,24 @@ public record Voters(List<String> names, String group, Duration maxTerm, int dig
      *
      * @throws IllegalArgumentException if there is no room for it
      */
-    public Bytes announce(Bytes meta) {
+    public Bytes announce(String member, Bytes meta) {
         if (names.isEmpty()) {
             return meta;
         }
-        return group.isEmpty()
+        Bytes named = group.isEmpty()
                 ? Trailer.announceVoters(meta, digest)
                 : Trailer.announceGroupVoters(meta, checksum(group), digest);
+        return names.contains(member) ? named : Trailer.announceNonVoter(named, maxTermSeconds());
+    }
+
+    /** Returns whether a member with another list may vote, or hold a lease for longer than these voters wait. */
+    public boolean needConsentOf(Bytes meta) {
+        int term = Trailer.nonVoterTerm(meta);
+        return term == 0 || term > maxTerm.toSeconds();
+    }
+
+    /** Rounded up. */
+    private int maxTermSeconds() {
+        return (int) maxTerm.minusNanos(1).toSeconds() + 1;
     }
 }

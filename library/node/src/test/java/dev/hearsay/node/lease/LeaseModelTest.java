@@ -18,7 +18,8 @@ class LeaseModelTest {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION"})
+    @CsvSource({"leases.pml, -DEXCLUSION", "leases.pml, -DTOKENS", "lists.pml, -DEXCLUSION", "lists.pml, -DLONGER_TERM"
+    })
     void noStateBreaksAPromise(String model, String check) throws Exception {
         String report = new Spin(folder).search(model, "-O1", check);
         assertTrue(report.contains("errors: 0"), report);
@@ -41,7 +42,14 @@ class LeaseModelTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"FOLLOWS_AT_ONCE", "SILENCE_IS_CONSENT", "IGNORES_CONTENDERS", "NO_WAIT_FOR_OLD_VOTES"})
+    @ValueSource(
+            strings = {
+                "FOLLOWS_AT_ONCE",
+                "SILENCE_IS_CONSENT",
+                "IGNORES_CONTENDERS",
+                "NO_WAIT_FOR_OLD_VOTES",
+                "IGNORES_LONGER_TERM"
+            })
     void aPlantedFaultLetsTwoListsVote(String fault) throws Exception {
         String report = new Spin(folder).search("lists.pml", "-O0", "-D" + fault);
         assertTrue(report.contains("assertion violated"), report);

@@ -388,6 +388,9 @@ final class LeaseWorld {
         public void reconnect(String member) {}
 
         @Override
+        public void stalled() {}
+
+        @Override
         public void claimsChanged() {}
     }
 }

@@ -201,7 +201,7 @@ public final class SimulatedClustersBuilder {
     }
 
     SimulationBuilder.Announced announced(int node, int start) {
-        Bytes meta = votersOf(node).announce(Tags.encode(tags.apply(node), Capability.ours(config, state)));
+        Bytes meta = votersOf(node).announce("n" + node, Tags.encode(tags.apply(node), Capability.ours(config, state)));
         int process = (int) Prng.mix(Prng.mix(seed * 31 + node) + start + 1);
         return new SimulationBuilder.Announced(Trailer.announceProcess(meta, process), Versions.SERF);
     }

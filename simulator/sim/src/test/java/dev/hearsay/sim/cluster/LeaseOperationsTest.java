@@ -102,6 +102,44 @@ class LeaseOperationsTest {
     }
 
     @Test
+    void votersStartBesideAFailedStrayThatDoesNotVote() {
+        lists.put(3, "n0,n1,n2x");
+        pool = builder(4).together().start().powerOff(3);
+        await(at(0).hold("job"));
+    }
+
+    @Test
+    void votersWaitForAFailedStrayThatMayVoteAndSayWhatToDo() {
+        lists.put(3, "n3");
+        pool = builder(4).together().start().powerOff(3);
+        var wanted = at(0).hold("job");
+        pool.run(ofSeconds(60));
+        assertFalse(wanted.isDone());
+        assertEquals(List.of("no_majority", "voters_differ"), conditions(0));
+        Conditions.of(pool.cluster(0))
+                .current()
+                .forEach(each -> assertTrue(each.toString().matches(".*n3.*force-leave.*"), each.toString()));
+        await(pool.cluster(0).forceLeave("n3", false));
+        await(wanted);
+    }
+
+    @Test
+    void forceLeaveWaitsOutTheRivalsLeases() {
+        IntStream.range(0, 5).forEach(node -> lists.put(node, "n3"));
+        pool = builder(5).seeds(3).start().run(ofSeconds(10));
+        Lease rival = await(at(4).hold("job"));
+        IntStream.range(0, 3).forEach(node -> restart(node, "n0,n1,n2"));
+        var wanted = at(0).hold("job");
+        pool.run(ofSeconds(10)).isolate(3, 4).run(ofSeconds(60));
+        assertFalse(wanted.isDone(), "a voter that counts as failed still grants");
+        pool.crash(3);
+        var unused = pool.cluster(0).forceLeave("n3", false);
+        assertTrue(rival.isHeld());
+        await(wanted);
+        assertFalse(rival.isHeld());
+    }
+
+    @Test
     void listsThatBeganApartKeepAtMostOneHolder() {
         lists.put(3, "n3");
         pool = builder(4).start().isolate(3).run(ofSeconds(20));
@@ -177,6 +215,32 @@ class LeaseOperationsTest {
         assertTrue(await(Cooldowns.of(pool.cluster(3)).isActive("daily")));
         pool.powerOff(0).run(ofSeconds(60));
         assertFalse(await(Cooldowns.of(pool.cluster(3)).isActive("daily")));
+    }
+
+    @Test
+    void cooldownIsUnknownWithoutAMajority() {
+        start(4);
+        pool.isolate(2, 3);
+        await(Cooldowns.of(pool.cluster(0)).start("daily", Duration.ofHours(1)));
+        for (String voters : List.of("silent", "failed")) {
+            var active = Cooldowns.of(pool.cluster(3)).isActive("daily");
+            String message = assertThrows(CompletionException.class, () -> pool.await(active, ofSeconds(60)), voters)
+                    .getMessage();
+            assertTrue(message.contains("needs the state of 2 of [n0, n1, n2]"), message);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stalledRequestReportsAMissingMajorityBeforeAnyVerdict(boolean holds) {
+        start(4);
+        if (holds) {
+            await(at(2).hold("job"));
+        }
+        pool.pause(0).pause(1);
+        var unused = holds ? null : at(2).tryHold("job");
+        pool.await(() -> conditions(2).contains("no_majority"), Duration.ofMillis(holds ? 3100 : 2100));
+        pool.resume(0).resume(1).await(() -> conditions(2).isEmpty(), ofSeconds(2));
     }
 
     @Test

@@ -202,7 +202,8 @@ class LeasesTest {
         assertTrue(status(0).problem().orElseThrow().contains("Other voters are named by n3, n4, n5"));
 
         List.of("n3", "n4", "n5").forEach(gone -> pool.await(pool.cluster(0).forceLeave(gone, false), ofSeconds(5)));
-        // The voters wait out the votes that their rivals may have given.
+        // The voters wait out the votes that their rivals may have given: a round, a term and the next attempt.
+        // LeaseOperationsTest.forceLeaveWaitsOutTheRivalsLeases has two holders without that wait.
         pool.await(both.get(0), ofSeconds(8));
     }
 
