@@ -1,0 +1,54 @@
+name: Check
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: check-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  check:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    container:
+      # .ci/install names Debian's packages. The tests make network namespaces, and leave orphans to be reaped.
+      image: debian:12
+      options: --privileged --init
+    env:
+      LANG: C.UTF-8
+    steps:
+      - name: Install Git and Maven
+        run: |
+          apt-get -qq update
+          apt-get -qq -y --no-install-recommends install ca-certificates git libc6-dev maven procps
+          git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - run: .ci/install
+      - run: SECOND_JDK="$JAVA_HOME_25_X64" .ci/check
+      - uses: actions/upload-artifact@v5
+        if: failure()
+        with:
+          name: reports
+          path: |
+            **/target/*-reports
+            target/findings
+            tests/browser/target/pictures
