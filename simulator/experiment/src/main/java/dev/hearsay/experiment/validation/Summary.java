@@ -7,35 +7,56 @@ import dev.hearsay.gossipsub.trial.OpenAttackRun;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The short form of the validation: one row per published figure. It uses only cases that a quick run also has. */
+/** The short form of the validation: sample figures, grouped by whether they agree with their paper. It uses only cases that a quick run also has. */
 final class Summary {
-    static final String OPENING = """
+    /** How far a measured value may be from the published one, as a share of that. */
+    private static final double TOLERANCE = 0.1;
+
+    private static final String OPENING = """
             # Validation
 
-            The simulator reproduces results from the gossip literature. This table shows sample cases of each.
+            The simulator repeats experiments from the gossip literature. These tables show sample cases of each.
             `hearsay sim validate --section NAME` prints every case, the method and the deviations. All sections together take minutes.
 
             The sections `demers` and `rounds` run the papers' own models. The others run production code.
             Where a paper gives a formula, *published* is its value. Rumors spread among n=1,000 members unless stated, with fan-out f.
 
+            ## Agrees with the paper
+
+            The measured value is within 10 % of the published one.
+            """;
+
+    private static final String COMPARISON = """
+
             | paper | figure | published | measured | `--section` |
             | --- | --- | --: | --: | --- |
             """;
 
-    static final String CLOSING = """
-
-            ## Differences
+    private static final String REASONS = """
 
             * Demers: `t_avg` for push is up to three cycles too low. We know no definition that fits all three tables.
-            * Pittel and Karp: the formulas omit constants. Production needs fewer rounds because members do not gossip in step.
-            * SWIM: the longest wait is 2n - 3 periods, below the bound of 2n - 1, because a member skips itself.
+            * Pittel: the formula omits constants. Production needs fewer rounds because members do not gossip in step.
             * Lifeguard: we run a subset of the paper's anomalies, in which long blocks weigh more. The full output shows larger
               differences for single components.
             * Phi accrual: the paper assumes a known mean and deviation. A short window estimates them poorly.
-            * Vyzovitis: the published losses are second-hand, from a network ten times as large. With ten honest neighbors
-              for each peer, only GossipSub 1.0 loses messages, and scoring takes the meshes back from the Sybils.
-              *With scoring* sets `expectPerSecond`, which is off by default. *Defaults, through a seed* assumes neither
-              that setting nor honest neighbors: four in five peers that the seed offers are Sybils.
+            * Vyzovitis: the published losses are second-hand, from a network ten times as large. Only the fact that
+              GossipSub 1.0 loses messages agrees with the paper. The amounts do not.
+            * Vac: the study ran nim-libp2p over simulated TCP. Our links have no slow start and no loss, and our router also
+              declines the author's copy.
+            """;
+
+    private static final String UNPUBLISHED = """
+
+            ## No published figure
+
+            We know no figure to compare these with, so they describe Hearsay and validate nothing.
+
+            With ten honest neighbors for each peer, only GossipSub 1.0 loses messages, and scoring takes the meshes back from the Sybils.
+            *With scoring* sets `expectPerSecond`, which is off by default. *Defaults, through a seed* assumes neither
+            that setting nor honest neighbors: four in five peers that the seed offers are Sybils.
+
+            | figure | measured | `--section` |
+            | --- | --: | --- |
             """;
 
     private static final List<Line> LINES = List.of(
@@ -109,14 +130,33 @@ final class Summary {
     }
 
     private record Line(String section, String paper, String label, Cell cell) {
-        String markdown(List<Table> tables) {
+        Row row(List<Table> tables) {
             Table.Figure figure = cell.in(tables);
-            return "| "
-                    + String.join(
-                            " | ", paper, label, Table.number(figure.reference()), Table.number(figure.measured()))
-                    + " | `" + section + "` |\n";
+            Outcome outcome = Outcome.of(figure);
+            String start = outcome == Outcome.UNPUBLISHED
+                    ? label
+                    : String.join(" | ", paper, label, Table.number(figure.reference()));
+            return new Row(
+                    outcome, "| " + start + " | " + Table.number(figure.measured()) + " | `" + section + "` |\n");
         }
     }
+
+    enum Outcome {
+        AGREES,
+        DIFFERS,
+        UNPUBLISHED;
+
+        static Outcome of(Table.Figure figure) {
+            if (Double.isNaN(figure.reference())) {
+                return UNPUBLISHED;
+            }
+            return Math.abs(figure.measured() - figure.reference()) <= TOLERANCE * figure.reference()
+                    ? AGREES
+                    : DIFFERS;
+        }
+    }
+
+    record Row(Outcome outcome, String markdown) {}
 
     private Summary() {}
 
@@ -125,11 +165,25 @@ final class Summary {
         return LINES.stream().anyMatch(line -> line.section.equals(section.name()));
     }
 
-    /** Returns the Markdown rows for the results of a section. */
-    static String rows(Section section, List<Table> tables) {
+    /** Returns the rows for the results of a section. */
+    static List<Row> rows(Section section, List<Table> tables) {
         return LINES.stream()
                 .filter(line -> line.section.equals(section.name()))
-                .map(line -> line.markdown(tables))
+                .map(line -> line.row(tables))
+                .toList();
+    }
+
+    /** Returns the page in Markdown. */
+    static String page(List<Row> rows) {
+        return OPENING + COMPARISON + markdown(rows, Outcome.AGREES)
+                + "\n## Differs from the paper\n" + COMPARISON + markdown(rows, Outcome.DIFFERS) + REASONS
+                + UNPUBLISHED + markdown(rows, Outcome.UNPUBLISHED);
+    }
+
+    private static String markdown(List<Row> rows, Outcome outcome) {
+        return rows.stream()
+                .filter(row -> row.outcome == outcome)
+                .map(Row::markdown)
                 .collect(Collectors.joining());
     }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.validation;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -72,19 +73,19 @@ public final class Validation {
     }
 
     /**
-     * Runs those of the sections that have published figures, and returns one Markdown table of them.
+     * Runs those of the sections that have published figures, and returns a Markdown page of them.
      *
      * @param command the command that repeats the run, for the first line
      */
     public static String summary(List<Section> sections, Trials trials, String command) {
-        StringBuilder page = new StringBuilder(origin(command)).append(Summary.OPENING);
+        List<Summary.Row> rows = new ArrayList<>();
         for (Section section : sections) {
             trials.begin(section);
             if (Summary.covers(section)) {
-                page.append(Summary.rows(section, section.run(trials)));
+                rows.addAll(Summary.rows(section, section.run(trials)));
             }
         }
-        return page.append(Summary.CLOSING).toString();
+        return origin(command) + Summary.page(rows);
     }
 
     private static String origin(String command) {

@@ -30,7 +30,7 @@ class SectionsTest {
     private static void assertOnThePage(Section section, List<Table> tables) {
         String page = assertDoesNotThrow(() -> Files.readString(ValidationTest.PAGE));
         assertEquals(
-                withoutMeasured(section, Summary.rows(section, tables)),
+                withoutMeasured(section, Summary.page(Summary.rows(section, tables))),
                 withoutMeasured(section, page),
                 ValidationTest.REWRITE);
     }
@@ -39,6 +39,7 @@ class SectionsTest {
         return text.lines()
                 .filter(line -> line.endsWith("`" + section.name() + "` |"))
                 .map(line -> line.replaceFirst("[^|]*\\| `.*", ""))
+                .sorted()
                 .toList();
     }
 

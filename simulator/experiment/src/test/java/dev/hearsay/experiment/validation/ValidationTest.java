@@ -87,4 +87,12 @@ class ValidationTest {
                     REWRITE);
         }
     }
+
+    @Test
+    void figureAgreesWithinATenthOfThePublishedValue() {
+        assertEquals(Summary.Outcome.AGREES, Summary.Outcome.of(new Figure(10.9, 10)));
+        assertEquals(Summary.Outcome.AGREES, Summary.Outcome.of(new Figure(0, 0)));
+        assertEquals(Summary.Outcome.DIFFERS, Summary.Outcome.of(new Figure(8.9, 10)));
+        assertEquals(Summary.Outcome.UNPUBLISHED, Summary.Outcome.of(Figure.of(1)));
+    }
 }

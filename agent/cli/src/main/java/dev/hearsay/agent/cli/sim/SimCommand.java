@@ -25,7 +25,7 @@ public final class SimCommand extends CliCommand {
             new Entry("list", "Lists the scenarios that come with Hearsay", SimListCommand::new),
             new Entry("show", "Prints one of them, as a starting point", SimShowCommand::new),
             new Entry("metrics", "Lists the metrics that a scenario can check", SimMetricsCommand::new),
-            new Entry("validate", "Reproduces published results on gossip", SimValidateCommand::new));
+            new Entry("validate", "Repeats published experiments on gossip", SimValidateCommand::new));
 
     /** A subcommand with its one-line summary. {@code maker} takes the output and the error stream. */
     private record Entry(String name, String does, BiFunction<PrintStream, PrintStream, Callable<Integer>> maker) {}

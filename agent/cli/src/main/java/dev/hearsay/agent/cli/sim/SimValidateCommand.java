@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
         customSynopsis = "hearsay sim validate [options]",
         description = {
             "",
-            "Reproduces published results on gossip in the simulator, and writes tables of measured and published values, with the reasons for differences. With all sections it takes minutes on all cores.",
+            "Repeats published experiments on gossip in the simulator, and writes tables of measured and published values, with the reasons for differences. With all sections it takes minutes on all cores.",
             ""
         },
         footer = {
@@ -67,7 +67,7 @@ final class SimValidateCommand extends SimTask {
             description = "How many runs at once, which does not affect the results. Default: one for each core.")
     private String threads = "" + Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "-summary", order = 6, description = "Writes one table, with a row per published figure.")
+    @Option(names = "-summary", order = 6, description = "Writes only sample figures, grouped by whether they agree.")
     private boolean summary;
 
     SimValidateCommand(PrintStream out, PrintStream err) {

@@ -46,7 +46,8 @@ class SimValidateTest {
         assertTrue(said().contains("--section phi --summary --quick`"), said());
         assertEquals(
                 2, said().lines().filter(line -> line.endsWith("| `phi` |")).count(), said());
-        assertEquals(4, said().lines().filter(line -> line.startsWith("|")).count(), said());
+        // Each of the three tables has a head of two lines.
+        assertEquals(8, said().lines().filter(line -> line.startsWith("|")).count(), said());
     }
 
     @Test
