@@ -12,7 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** Who can be in one cluster (memberlist {@code verifyProtocol}; wire specification, 2.10). */
+/** Who can be in one cluster (memberlist {@code verifyProtocol}). */
 class VersionsTest {
     private static final Versions SERF = Versions.SERF;
 

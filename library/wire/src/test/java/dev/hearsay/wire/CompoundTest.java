@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
-/** Compounds and checksums (wire specification, 2.4 and 2.5): what one bad part costs, and what nests in what. */
+/** Compounds and checksums: what one bad part costs, and what nests in what. */
 class CompoundTest {
     private static final byte[] DEAD = {Kind.DEAD, (byte) 0xC1};
 

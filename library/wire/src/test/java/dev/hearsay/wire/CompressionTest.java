@@ -23,7 +23,7 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 
-/** Compression as a layer of packets and streams (wire specification, 2.4 to 2.6 and 2.9). */
+/** Compression as a layer of packets and streams. */
 class CompressionTest {
     private static final WireConfig COMPRESSING =
             new WireConfig.Builder().compress(true).build();

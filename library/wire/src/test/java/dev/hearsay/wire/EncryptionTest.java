@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Encryption of packets and streams, and how it is turned on and rotated (wire specification, 2.7 and 2.9). */
+/** Encryption of packets and streams, and how it is turned on and rotated. */
 class EncryptionTest {
     private static final Message PING = new Message.Ping(4300, "real1", "", null);
     private static final StreamMessage ACK = new StreamMessage.StreamAck(7);

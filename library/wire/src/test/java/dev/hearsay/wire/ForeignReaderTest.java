@@ -21,7 +21,7 @@ import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessageUnpacker;
 import org.msgpack.value.Value;
 
-/** What we write, read by msgpack-core: well-formed, in the dialect of old releases (wire specification, 2.1). */
+/** What we write, read by msgpack-core: well-formed, in the dialect of old releases. */
 class ForeignReaderTest {
     @Property(tries = 300)
     void a_message_is_its_kind_and_one_map_with_ascending_keys(@ForAll("singles") Message message) throws IOException {

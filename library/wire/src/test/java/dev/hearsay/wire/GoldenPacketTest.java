@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every captured datagram: bytes of real programs, read and written again. */
 class GoldenPacketTest {
-    /** Vectors that we read but write in another form, which every receiver takes as well (wire specification, 2.1). */
+    /** Vectors that we read but write in another form, which every receiver takes as well. */
     private static final Map<String, String> OTHER_FORM = Map.of(
             "am-udp-ack", "an empty payload where we send nil",
             "am-udp-gossip-alive", "nil metadata where we send an empty string");

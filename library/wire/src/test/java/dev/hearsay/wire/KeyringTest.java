@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of memberlist's keyring (wire specification, 2.7). */
+/** The rules of memberlist's keyring. */
 class KeyringTest {
     private static final GossipKey A = Vectors.key(0);
     private static final GossipKey B = Vectors.key(1);

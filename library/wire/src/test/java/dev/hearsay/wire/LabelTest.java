@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Labels around packets and streams (wire specification, 2.8). */
+/** Labels around packets and streams. */
 class LabelTest {
     private static final Message NACK = new Message.Nack(1);
     private static final StreamMessage ACK = new StreamMessage.StreamAck(7);

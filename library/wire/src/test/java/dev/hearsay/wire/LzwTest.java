@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** LZW in Go's form (wire specification, 2.6). */
+/** LZW in Go's form. */
 class LzwTest {
     /** "Would be more than this": far above everything the properties make. */
     private static final int BOUND = 1 << 20;

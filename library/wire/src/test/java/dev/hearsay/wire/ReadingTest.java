@@ -19,7 +19,7 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePacker;
 
-/** How leniently we read (wire specification, 2.1), and where leniency ends. The foreign bytes come from msgpack-core. */
+/** How leniently we read, and where leniency ends. The foreign bytes come from msgpack-core. */
 class ReadingTest {
     private static final String SEQUENCE = "81a5" + hex("SeqNo");
 

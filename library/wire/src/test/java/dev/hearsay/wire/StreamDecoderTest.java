@@ -26,7 +26,7 @@ import org.msgpack.core.MessageBufferPacker;
 import org.msgpack.core.MessagePack;
 import org.msgpack.core.MessagePacker;
 
-/** What a stream may cost and what one bad record costs (wire specification, 2.9). The bytes come from msgpack-core. */
+/** What a stream may cost and what one bad record costs. The bytes come from msgpack-core. */
 class StreamDecoderTest {
     private static final byte[] NOTHING = {};
 

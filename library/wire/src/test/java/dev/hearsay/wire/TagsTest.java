@@ -18,7 +18,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import org.junit.jupiter.api.Test;
 
-/** The tags of a Serf member in its metadata (wire specification, 3.2). */
+/** The tags of a Serf member in its metadata. */
 class TagsTest {
     @Test
     void tags_are_a_serf_agent_s_bytes() {

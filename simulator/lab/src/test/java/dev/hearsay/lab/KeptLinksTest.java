@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import org.junit.jupiter.api.Test;
 
-/** Links to runs of the lab stay in bookmarks and tickets. These are from commit 95988f6, and never change. */
+/** Links to runs of the lab stay in bookmarks and tickets. These are from release 0.1, and never change. */
 class KeptLinksTest {
     private static final String LINKS = """
             protocol=push&n=1000&fanout=3&interval=200&seed=7&do=2500:crash:17.20-25,4000:heal

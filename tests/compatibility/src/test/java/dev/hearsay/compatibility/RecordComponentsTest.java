@@ -21,7 +21,7 @@ class RecordComponentsTest {
     private final Repository repository = Repository.here();
     private final PublicTypes types = PublicTypes.parse(repository.read(Baseline.FOLDER + "public.txt"));
 
-    /** These gained components between 95988f6 and b96d25d. The list never grows. */
+    /** These gained components between releases 0.1 and 0.2. The list never grows. */
     private static final Set<String> BROKEN_AFTER_95988F6 = Set.of(
             "dev/hearsay/api/ClusterMember",
             "dev/hearsay/api/JoinResult$Seed",

@@ -38,6 +38,7 @@ class ManualRulesTest {
     void theIndexListsEveryPage() {
         String index = REPOSITORY.read("docs/README.md");
         none(under("docs/")
+                .filter(page -> !page.content().startsWith("# This page has moved"))
                 .filter(page -> !page.name().equals("README.md") && !index.contains("](" + page.name() + ")"))
                 .map(page -> "docs/README.md does not list " + page.path()));
     }
@@ -60,6 +61,15 @@ class ManualRulesTest {
                 .mapToLong(page -> Documents.words(page.content()))
                 .sum();
         assertTrue(words > 0 && words <= 15_000, "start and guides have " + words + " words; their budget is 15,000");
+    }
+
+    @Test
+    void onlyTheTableOfFormatsNamesCommits() {
+        none(DOCUMENTS.stream()
+                .filter(page -> !page.path().equals("docs/compatibility.md"))
+                .flatMap(page -> page.lines().stream()
+                        .filter(line -> line.matches(".*`(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,10}[`/].*"))
+                        .map(line -> page.path() + " should name a release by its number: " + line)));
     }
 
     @Test

@@ -40,7 +40,8 @@ import picocli.CommandLine.Unmatched;
             "",
             "Two agents on one machine:",
             "  hearsay agent -node=a -bind=127.0.0.1",
-            "  hearsay agent -node=b -bind=127.0.0.2 -rpc-addr=127.0.0.2 -http-addr=127.0.0.2 -join=127.0.0.1"
+            "  hearsay agent -node=b -bind=127.0.0.1:7947 -join=127.0.0.1:7946 \\",
+            "    -rpc-addr=127.0.0.1:7374 -http-addr=127.0.0.1:7475"
         })
 final class AgentCommand extends CliCommand {
     @Option(

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
             "One answer is enough: that member knows all the others.",
             ""
         },
-        footer = {"", "Examples:", "  hearsay join 10.0.0.5", "  hearsay join -rpc-addr=127.0.0.2:7373 127.0.0.1:7946"})
+        footer = {"", "Examples:", "  hearsay join 10.0.0.5", "  hearsay join -rpc-addr=127.0.0.1:7374 127.0.0.1:7946"})
 final class JoinCommand extends ClientCommand {
     @Option(names = "-replay", description = "Also replays recent user events.")
     private boolean replayFlag;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
             "Makes the agent leave its cluster gracefully and stop. The others see it as left, not as failed.",
             ""
         },
-        footer = {"", "Example:", "  hearsay leave -rpc-addr=127.0.0.2:7373"})
+        footer = {"", "Example:", "  hearsay leave -rpc-addr=127.0.0.1:7374"})
 final class LeaveCommand extends ClientCommand {
 
     LeaveCommand(PrintStream out, PrintStream err) {

@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "  hearsay members",
             "  hearsay members -status=failed",
             "  hearsay members -tag role=web -name='eu-.*'",
-            "  hearsay members -format=json -rpc-addr=127.0.0.2:7373"
+            "  hearsay members -format=json -rpc-addr=127.0.0.1:7374"
         })
 final class MembersCommand extends FormattedCommand {
     @Option(

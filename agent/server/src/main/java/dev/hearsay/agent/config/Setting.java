@@ -81,8 +81,8 @@ public enum Setting {
             .example("[192.0.2.11, 192.0.2.12]")),
     REPLAY(onOff("replay_on_join", false).flag("-replay", "Replays recent user events when joining at the start.")),
     RETRY_JOIN(list("retry_join", value -> value.addresses(7946))
-            .flag("-retry-join", "ADDR", "A member to join through, tried again until one answers. May be repeated.")
-            .key("Members to join through, tried again until one answers.")
+            .flag("-retry-join", "ADDR", "A member to join through, retried while the agent runs. May be repeated.")
+            .key("Members to join through, retried while the agent runs.")
             .example("[192.0.2.11, 192.0.2.12]")),
     RETRY_INTERVAL(time("retry_interval", "5s")
             .raisedToOneSecond("RetryInterval")

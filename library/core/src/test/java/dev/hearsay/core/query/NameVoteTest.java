@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Serf's specification, 3.8, and what it does to a healthy member. */
+/** Serf's vote on a name conflict, and what it does to a healthy member. */
 class NameVoteTest {
     private static final Address OURS = Address.ipv4(10, 0, 0, 1, 7946);
     private static final Address THEIRS = Address.ipv4(10, 0, 0, 9, 7946);
