@@ -43,7 +43,8 @@ final class Launcher {
         return jar;
     }
 
-    Process start(String name, String seeds) throws IOException {
+    /** @param earlier the class path of an earlier release, which comes before this one's; empty for none */
+    Process start(String name, String seeds, String earlier) throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx128m",
@@ -52,11 +53,12 @@ final class Launcher {
                 "-Xlog:cds=off",
                 "-Dhearsay.name=" + name,
                 "-cp",
-                String.join(File.pathSeparator, classPath)));
-        boolean archives = shareClasses && archiving == null;
+                (earlier.isEmpty() ? "" : earlier + File.pathSeparator) + String.join(File.pathSeparator, classPath)));
+        boolean shares = shareClasses && earlier.isEmpty();
+        boolean archives = shares && archiving == null;
         if (archives) {
             command.add("-XX:ArchiveClassesAtExit=" + archive);
-        } else if (shareClasses && !archiving.isAlive()) {
+        } else if (shares && !archiving.isAlive()) {
             command.add("-XX:SharedArchiveFile=" + archive);
         }
         command.addAll(List.of(

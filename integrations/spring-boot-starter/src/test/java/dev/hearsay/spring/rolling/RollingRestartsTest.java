@@ -32,7 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Five Spring processes with partitions, a topic and a cache are replaced two at a time, under load. {@code
- * -Drolling.restarts=20} replaces each of them 20 times. A failed run keeps the logs in its folder.
+ * -Drolling.restarts=20} replaces each of them 20 times. With {@code -Drolling.from=CLASS_PATH}, the first five run the jars
+ * of an earlier release. A failed run keeps the logs in its folder.
  */
 @Tag("slow")
 class RollingRestartsTest {
@@ -97,7 +98,8 @@ class RollingRestartsTest {
                 .collect(Collectors.joining(","));
         for (int slot : slots) {
             names[slot] = SERVICE + "-" + slot + (slot % 2 == 0 ? "" : "-" + restart);
-            processes[slot] = launcher.start(names[slot], seeds);
+            processes[slot] =
+                    launcher.start(names[slot], seeds, restart == 0 ? System.getProperty("rolling.from", "") : "");
         }
         patiently().untilAsserted(() -> {
             assertThat(observer.services().instances(SERVICE))

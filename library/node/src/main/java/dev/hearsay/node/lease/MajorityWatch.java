@@ -74,12 +74,12 @@ final class MajorityWatch {
                 .filter(voter ->
                         voter.state() == LeaseStatus.State.READY || voter.state() == LeaseStatus.State.STARTING)
                 .count();
-        // Voters that are starting count as missing only if somebody waits for them.
+        // Voters that are starting are not missing: a task that is due waits for them.
         boolean ableSoon = able > status.voters().size() / 2;
         stalled &= status.problem().isPresent();
-        if (!stalled && (ableSoon || !doubtful.getAsBoolean())) {
+        if (ableSoon || !hasCause()) {
             loop.conditions().clear(ConditionKind.NO_MAJORITY);
-        } else if (ableSoon || loop.nanoTime() - started < QUIET) {
+        } else if (loop.nanoTime() - started < QUIET) {
             loop.conditions()
                     .raiseQuietly(ConditionKind.NO_MAJORITY, status.problem().orElseThrow(), REMEDY);
         } else {
