@@ -68,7 +68,7 @@ class HealingTest {
             dead.add(sim.node(node).address());
             sim.powerOff(node);
         }
-        sim.awaitAllSee(980, ofSeconds(120));
+        sim.awaitAllSee(980, Duration.ofMinutes(2));
         AtomicInteger packets = new AtomicInteger();
         // Gossip goes to them for the first 30 s.
         sim.run(ofSeconds(30)).listen(new Simulation.Listener() {

@@ -27,14 +27,14 @@ public record ProcessId(int number, long incarnation) {
 
     /** Returns whether the member has restarted since it had the earlier id. A guess misses a quick restart. */
     public boolean restartedSince(ProcessId earlier) {
-        return isAnnounced() && earlier.isAnnounced()
+        return (isAnnounced() && earlier.isAnnounced())
                 ? number != earlier.number
                 : (int) (incarnation - earlier.incarnation) >= Incarnation.RESTARTED_AHEAD;
     }
 
     /** Returns whether both are certain to be one process. A guess takes each new incarnation for another. */
     public boolean isSame(ProcessId other) {
-        return isAnnounced() && other.isAnnounced() ? number == other.number : incarnation == other.incarnation;
+        return (isAnnounced() && other.isAnnounced()) ? number == other.number : incarnation == other.incarnation;
     }
 
     /** Returns whether this process may be the writer with that replica id. */
