@@ -1,0 +1,95 @@
+package dev.hearsay.planted;
+
+import dev.hearsay.experiment.fuzz.Failure;
+import dev.hearsay.experiment.fuzz.Fuzzer;
+import dev.hearsay.experiment.fuzz.RandomScenario;
+import dev.hearsay.experiment.fuzz.SimulatorRunner;
+import dev.hearsay.experiment.scenario.Scenario;
+import dev.hearsay.experiment.scenario.ScenarioFile;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A run that can be repeated with and without a fault. */
+sealed interface Trial {
+    String FINDINGS = "simulator/experiment/src/test/resources/dev/hearsay/experiment/workload/findings";
+    /** The default of {@code sim fuzz}, so that it makes the same scenarios. */
+    int MEMBERS = 50;
+
+    /** Returns the failure's message, or an empty text if the run passes. */
+    String run(ClassLoader classes) throws ReflectiveOperationException;
+
+    /** The trial that a line {@code Try} names. */
+    static Trial named(String name, Fault fault, Path root) throws IOException {
+        if (!fault.test().isEmpty()) {
+            Fault.require(name.matches("seed -?\\d+"), "Try must be like 'seed 1'");
+            return new OfTest(fault.test(), Long.parseLong(name.substring("seed ".length())));
+        }
+        if (name.endsWith(".yaml")) {
+            Path beside = fault.patch().resolveSibling(name);
+            Path finding = root.resolve(FINDINGS).resolve(name);
+            return new OfScenario(Files.readString(Files.exists(beside) ? beside : finding));
+        }
+        Matcher drawn = Pattern.compile("seed (-?\\d+), scenario (\\d+)").matcher(name);
+        Fault.require(drawn.matches(), "Try must be like 'seed 1, scenario 17', or name a .yaml file");
+        long number = Fuzzer.number(Long.parseLong(drawn.group(1)), Long.parseLong(drawn.group(2)));
+        return new OfScenario(RandomScenario.text(number, MEMBERS, List.of(fault.workload())));
+    }
+
+    record OfScenario(String text) implements Trial {
+        @Override
+        public String run(ClassLoader classes) throws ReflectiveOperationException {
+            Method simulate = classes.loadClass(getClass().getName()).getMethod("simulate", String.class);
+            return (String) simulate.invoke(null, text);
+        }
+
+        public static String simulate(String text) {
+            Scenario scenario = ScenarioFile.read("scenario", text);
+            return new SimulatorRunner()
+                    .run(scenario, scenario.seed())
+                    .failure()
+                    .map(Failure::message)
+                    .orElse("");
+        }
+    }
+
+    /** A test without lifecycle methods, whose seed is its argument or the property {@code hearsay.seed}. */
+    record OfTest(String test, long seed) implements Trial {
+        @Override
+        public String run(ClassLoader classes) throws ReflectiveOperationException {
+            Method method = method(classes);
+            Constructor<?> constructor = method.getDeclaringClass().getDeclaredConstructor();
+            method.setAccessible(true);
+            constructor.setAccessible(true);
+            Object[] arguments = method.getParameterCount() == 0 ? new Object[0] : new Object[] {seed};
+            PrintStream out = System.out;
+            System.setOut(new PrintStream(OutputStream.nullOutputStream()));
+            System.setProperty("hearsay.seed", Long.toString(seed));
+            try {
+                method.invoke(constructor.newInstance(), arguments);
+                return "";
+            } catch (InvocationTargetException e) {
+                return e.getCause().toString().replaceAll("^[\\w.]+: (?=\\S)| ==> expected: <true>.*", "");
+            } finally {
+                System.clearProperty("hearsay.seed");
+                System.setOut(out);
+            }
+        }
+
+        private Method method(ClassLoader classes) throws ClassNotFoundException {
+            return Stream.of(classes.loadClass(test.split("#")[0]).getDeclaredMethods())
+                    .filter(method -> test.endsWith("#" + method.getName()))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("there is no test " + test));
+        }
+    }
+}
