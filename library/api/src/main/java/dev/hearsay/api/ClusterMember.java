@@ -1,5 +1,7 @@
 package dev.hearsay.api;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.internal.JsonFields;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Versions;
@@ -59,7 +61,8 @@ public record ClusterMember(
      * For them the result is false whenever the {@link #incarnation} differs.
      */
     public boolean isSameProcess(ClusterMember other) {
-        return name.equals(other.name) && process().isSame(other.process());
+        return name.equals(requireNonNull(other, "other is null").name)
+                && process().isSame(other.process());
     }
 
     private ProcessId process() {

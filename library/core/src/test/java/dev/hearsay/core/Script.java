@@ -211,7 +211,6 @@ final class Script {
             case "gossip" -> timer = new Timer.GossipTick();
             case "pushpull" -> timer = new Timer.PushPullTick();
             case "reconnect" -> timer = new Timer.ReconnectTick();
-            case "reconnect-ping" -> timer = new Timer.ReconnectPing();
             case "guard-tick" -> timer = new Timer.GuardTick();
             case "heartbeat" -> timer = new Timer.HeartbeatTick();
             case "reap" -> timer = new Timer.ReapTick();

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.IncomingQuery;
@@ -108,6 +109,7 @@ class NullArgumentsTest {
         asked.close();
         State state = cluster.state();
         samples.put(Cluster.class, cluster);
+        samples.put(ClusterMember.class, cluster.self());
         samples.put(MemberlistCluster.class, bare);
         samples.put(Cluster.Subscription.class, (Cluster.Subscription) () -> {});
         samples.put(Cluster.Listener.class, (Cluster.Listener) event -> {});

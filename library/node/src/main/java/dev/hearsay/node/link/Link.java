@@ -196,8 +196,12 @@ public final class Link {
         } else if (!known.address().equals(requireNonNull(address))) {
             fail("it has moved to " + known.address());
         } else if (process.isAnnounced() && ApiConversion.process(known).restartedSince(process)) {
-            // It is not failed, because the new process may have connected ahead of the news.
-            links.stopSendingOn(this);
+            process = ApiConversion.process(known);
+            // It is not failed, because the new process may have connected ahead of the news. One that is still
+            // connecting stays in use, or later messages would overtake those that wait in it.
+            if (isOpen()) {
+                links.stopSendingOn(this);
+            }
         }
     }
 

@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -276,12 +275,14 @@ final class Handover {
             greet();
             return;
         }
-        slots.values().stream()
-                .filter(slot -> !owns(slot.partition))
-                .map(Slot::item)
-                .collect(Collectors.groupingBy(
-                        item -> map.ownersOf(item.partition()).get(0), TreeMap::new, Collectors.toList()))
-                .forEach((owner, items) -> questions.add(Purpose.OFFER, owner, items));
+        Map<String, List<Item>> offers = new TreeMap<>();
+        for (Slot slot : slots.values()) {
+            if (!owns(slot.partition)) {
+                offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
+                        .add(slot.item());
+            }
+        }
+        offers.forEach((owner, items) -> questions.add(Purpose.OFFER, owner, items));
     }
 
     void onAnswer(Question question, Inventory theirs) {

@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.workload;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.experiment.fuzz.SimulatorRunner;
 import dev.hearsay.experiment.scenario.Scenario;
@@ -24,7 +25,15 @@ class FindingsTest {
     }
 
     static List<String> findings() throws IOException, URISyntaxException {
-        try (Stream<Path> files = Files.list(folder())) {
+        return names(folder());
+    }
+
+    static List<String> knownFailures() throws IOException, URISyntaxException {
+        return names(folder().resolveSibling("known-failures"));
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         }
     }
@@ -36,5 +45,19 @@ class FindingsTest {
         assertEquals(
                 Optional.empty(),
                 new SimulatorRunner().run(scenario, scenario.seed()).failure());
+    }
+
+    /** The first line of each file has its message. Move a file to {@code findings/} when its fault is mended. */
+    @ParameterizedTest
+    @MethodSource("knownFailures")
+    void aKnownFailureStillShows(String file) throws IOException, URISyntaxException {
+        String text = Files.readString(folder().resolveSibling("known-failures").resolve(file));
+        Scenario scenario = ScenarioFile.read(file, text);
+        String message = new SimulatorRunner()
+                .run(scenario, scenario.seed())
+                .failure()
+                .map(failure -> failure.message())
+                .orElse("it passes");
+        assertTrue(message.contains(text.substring(2, text.indexOf('\n'))), message);
     }
 }
