@@ -52,7 +52,8 @@ class SimFuzzCommandTest {
         Path kept = folder.resolve("findings");
         assertEquals(0, run("-runs=3", "--seed", "7", "-members=4", "-threads=2", "-out=" + kept), said());
         String text = out.toString(StandardCharsets.UTF_8);
-        assertTrue(text.startsWith("Seed 7, at most 4 members\n3 scenarios, "), text);
+        assertTrue(text.startsWith("Seed 7, at most 4 members\nPromise, from the first fault "), text);
+        assertTrue(text.contains("\n3 scenarios, "), text);
         assertTrue(text.endsWith(": nothing went wrong\n"), text);
         assertFalse(Files.exists(kept));
     }
