@@ -61,6 +61,11 @@
       <artifactId>async-profiler</artifactId>
       <version>4.6</version>
     </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.13</version>
+    </dependency>
   </dependencies>
 
   <build>

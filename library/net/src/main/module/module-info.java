@@ -21,8 +21,8 @@ module dev.hearsay {
     requires java.management;
     requires org.pcollections;
     requires org.slf4j;
-    // For the exceptions of the jar's copy of MVStore.
-    requires java.sql;
+    // For JdbcSeeds, and the exceptions of the jar's copy of MVStore.
+    requires transitive java.sql;
     // For gRPC checks, if the application requires it.
     requires static io.netty.codec.http2;
     // The native transport, if the application has it.

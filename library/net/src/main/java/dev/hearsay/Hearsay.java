@@ -7,8 +7,10 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.MemberlistCluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.service.Prefer;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
@@ -36,6 +38,7 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,6 +83,8 @@ public final class Hearsay {
         private @Nullable AllowList allowed;
         private boolean validateNames;
         private Seeds seeds = Seeds.of();
+        private final List<SeedSource> sources = new ArrayList<>();
+        private Prefer prefer = Prefer.NONE;
         private Duration leaveOnClose = Duration.ZERO;
 
         private Builder() {
@@ -162,6 +167,21 @@ public final class Hearsay {
         public Builder seeds(String... addresses) {
             seeds = Seeds.of(requireNonNull(addresses, "addresses is null"));
             Seed.parse(seeds.addresses(), DEFAULT_PORT);
+            return this;
+        }
+
+        /**
+         * Adds a source of seeds, such as {@link JdbcSeeds}, beside the {@linkplain #seeds fixed ones}. See
+         * {@link dev.hearsay.api.Pool#seeds}.
+         */
+        public Builder seedSource(SeedSource source) {
+            sources.add(requireNonNull(source, "source is null"));
+            return this;
+        }
+
+        /** Which instances {@linkplain dev.hearsay.api.service.Services#prefer look-ups prefer}. Default {@link Prefer#NONE}. */
+        public Builder prefer(Prefer value) {
+            prefer = requireNonNull(value, "value is null");
             return this;
         }
 
@@ -532,6 +552,10 @@ public final class Hearsay {
                 throw new IllegalArgumentException(
                         "datacenter is '" + settings.datacenter + "': must not be set on bare memberlist; use a label");
             }
+            if (prefer != Prefer.NONE) {
+                throw new IllegalArgumentException(
+                        "prefer is " + prefer + ": must be NONE on bare memberlist, which has no services");
+            }
             NodeSettings node = settings(Versions.MEMBERLIST);
             node.wire = node.wire.toBuilder().serf(false).build();
             node.delegate = delegate;
@@ -555,8 +579,16 @@ public final class Hearsay {
         }
 
         private <C extends NetCluster> C begin(C cluster) {
+            try {
+                cluster.seeds(seeds, sources);
+            } catch (IllegalArgumentException refused) {
+                cluster.close();
+                throw refused;
+            }
+            if (prefer != Prefer.NONE) {
+                cluster.services().prefer(prefer);
+            }
             cluster.leaveOnClose(leaveOnClose);
-            cluster.seeds(seeds);
             return cluster;
         }
 

@@ -102,6 +102,7 @@ public final class Agent {
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
         Joining joining = new Joining(cluster, settings, lifecycle);
+        started.push(joining);
         if (settings.has(Setting.DISCOVER)) {
             cluster.feature(NodeConditions.class)
                     .expectOthers(

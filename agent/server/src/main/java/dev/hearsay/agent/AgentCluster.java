@@ -153,6 +153,11 @@ final class AgentCluster implements Cluster {
     }
 
     @Override
+    public Optional<ClusterMember> member(String name) {
+        return node.member(name);
+    }
+
+    @Override
     public List<ClusterMember> members() {
         return node.members();
     }

@@ -2,6 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
 import dev.hearsay.api.message.NoHandlerException;
@@ -36,7 +37,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The wait is bounded: the agent may be the first, and its seeds may become visible only once somebody is ready. Only a fetch of
  * state that makes progress extends it. An agent that opened alone closes again for its first fetch. One whose key is refused
- * keeps waiting, because it knows that there is a cluster.
+ * keeps waiting, because it knows that there is a cluster. So does one whose seed source has never answered.
  */
 final class JoinGate implements AutoCloseable {
     static final RequestType<byte[], byte[]> WAITING =
@@ -159,6 +160,9 @@ final class JoinGate implements AutoCloseable {
         long now = clock.getAsLong();
         if (comparison == null || comparison.isCompletedExceptionally()) {
             comparison = compareWithSettledMember(now);
+        }
+        if (Pool.of(cluster).awaitsSeedSource()) {
+            deadline = now + Math.max(deadline - now, Math.min(wait.toNanos(), MIN_COMPARISON.toNanos()));
         }
         if (comparison != null && !extended) {
             extended = true;

@@ -1,9 +1,11 @@
 package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.SeedCommand;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.net.snapshot.SnapshotFile;
 import java.io.IOException;
@@ -15,13 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Joins the configured seeds: {@code -join} once at the start, and {@code -retry-join} repeatedly. */
-final class Joining {
+final class Joining implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Joining.class);
 
     private final Cluster cluster;
     private final AgentSettings settings;
     private final List<String> seeds;
     private final List<String> retrySeeds;
+    private final List<CommandSeeds> commands;
     private final boolean replay;
     private final Lifecycle lifecycle;
     /** Whether a seed of {@code -retry-join} has answered. */
@@ -36,6 +39,10 @@ final class Joining {
         this.lifecycle = lifecycle;
         this.seeds = settings.list(Setting.JOIN);
         this.retrySeeds = settings.list(Setting.RETRY_JOIN);
+        this.commands = retrySeeds.stream()
+                .filter(SeedCommand::matches)
+                .map(entry -> new CommandSeeds(SeedCommand.words(entry)))
+                .toList();
         this.replay = settings.on(Setting.REPLAY);
     }
 
@@ -78,7 +85,13 @@ final class Joining {
             return;
         }
         try {
-            cluster.seeds(new Seeds(retrySeeds, settings.time(Setting.RETRY_INTERVAL), replay, this::onRetried));
+            List<String> addresses = retrySeeds.stream()
+                    .filter(entry -> !SeedCommand.matches(entry))
+                    .toList();
+            Pool.of(cluster)
+                    .seeds(
+                            new Seeds(addresses, settings.time(Setting.RETRY_INTERVAL), replay, this::onRetried),
+                            commands);
         } catch (IllegalArgumentException e) {
             lifecycle.failed("Failed to join: " + e.getMessage());
         }
@@ -116,7 +129,14 @@ final class Joining {
             reached = true;
         }
         if (!reached && !result.onlySelf() && failures.incrementAndGet() == settings.number(Setting.RETRY_MAX)) {
-            lifecycle.failed("Gave up after " + failures + " attempts to join: " + result.failures());
+            lifecycle.failed("Gave up after " + failures + " attempts to join: "
+                    + (result.seeds().isEmpty() ? "no command printed an address" : result.failures()));
         }
+    }
+
+    /** Kills the commands that are running. */
+    @Override
+    public void close() {
+        commands.forEach(CommandSeeds::close);
     }
 }

@@ -7,6 +7,7 @@ import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
 import dev.hearsay.agent.state.RotatedKeys;
+import dev.hearsay.api.service.Prefer;
 import dev.hearsay.core.Versions;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.file.PrivateFiles;
@@ -18,6 +19,7 @@ import dev.hearsay.wire.Keyring;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +43,7 @@ final class NodeStart {
         Hearsay.Builder builder = Hearsay.builder()
                 .bind(bind.host(), bind.port())
                 .tags(settings.tags())
+                .prefer(Prefer.valueOf(settings.text(Setting.PREFER).toUpperCase(Locale.ROOT)))
                 .voters(settings.<String>list(Setting.VOTERS).toArray(new String[0]))
                 .maxLeaseTerm(settings.time(Setting.MAX_LEASE_TERM))
                 .config(settings.config())

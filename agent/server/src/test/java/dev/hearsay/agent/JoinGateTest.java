@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Pool;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.runtime.ConditionKind;
@@ -144,6 +146,15 @@ class JoinGateTest {
         assertFalse(gate.isOpen());
         seeds(1, 0);
         nodes.await(gate::isOpen, WAIT);
+    }
+
+    @Test
+    void aSeedSourceWithoutAnAnswerKeepsItClosedBeyondTheWait() {
+        write(20, 10);
+        nodes.delaySeedSources(1, WAIT.multipliedBy(4));
+        JoinGate gate = gate(1, true, WAIT);
+        Pool.of(nodes.cluster(1)).seeds(Seeds.of(), List.<SeedSource>of(self -> List.of("n0")));
+        nodes.await(() -> opensWith(20, 1, gate), BOUND);
     }
 
     /** Returns whether the gate is open, and fails if it is with fewer keys. */

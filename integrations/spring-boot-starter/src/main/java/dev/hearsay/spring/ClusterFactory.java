@@ -92,6 +92,7 @@ final class ClusterFactory {
 
     private Hearsay.Builder builder() {
         Hearsay.Builder builder = Hearsay.builder().leaveOnClose(LEAVE_TIMEOUT).name(defaultName());
+        builder.prefer(properties.prefer());
         apply("hearsay.name", properties.name(), builder::name);
         apply("hearsay.bind", properties.bind(), text -> {
             HostPort address = bindAddress(text);

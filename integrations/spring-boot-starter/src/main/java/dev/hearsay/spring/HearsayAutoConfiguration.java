@@ -1,9 +1,13 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.spring.join.FirstJoin;
+import java.util.List;
+import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -19,7 +23,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnHearsay
 @EnableConfigurationProperties(HearsayProperties.class)
-@Import(ShedLockConfiguration.class)
+@Import({ShedLockConfiguration.class, SeedTableConfiguration.class})
 public final class HearsayAutoConfiguration {
     HearsayAutoConfiguration(Environment environment) {
         new UnknownProperties().refuse(environment);
@@ -46,11 +50,21 @@ public final class HearsayAutoConfiguration {
     }
 
     @Bean
-    FirstJoin hearsayFirstJoin(Cluster cluster, HearsayProperties properties) {
+    FirstJoin hearsayFirstJoin(Cluster cluster, HearsayProperties properties, ConfigurableListableBeanFactory beans) {
         return new FirstJoin(
                 cluster,
                 properties.checkedSeeds(),
+                () -> seedSources(beans),
                 InvalidPropertyException.requireWait("hearsay.join-timeout", properties.joinTimeout()));
+    }
+
+    /** Finds the sources at the join, so that they may depend on the cluster. The cluster leaves before they are destroyed. */
+    private static List<SeedSource> seedSources(ConfigurableListableBeanFactory beans) {
+        Map<String, SeedSource> sources = beans.getBeansOfType(SeedSource.class);
+        for (String cluster : beans.getBeanNamesForType(Cluster.class)) {
+            sources.keySet().forEach(source -> beans.registerDependentBean(source, cluster));
+        }
+        return List.copyOf(sources.values());
     }
 
     @Bean

@@ -1,5 +1,6 @@
 package dev.hearsay.spring;
 
+import dev.hearsay.api.service.Prefer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -16,7 +17,8 @@ import org.springframework.boot.convert.DurationUnit;
  * @param name Name of the member, unique in the cluster. Defaults to the application's name with a random suffix.
  * @param bind Address for gossip over UDP and TCP, as host or host:port. Port 0 picks a free one.
  * @param advertise Address at which other members reach this one, as host or host:port.
- * @param seeds Addresses or DNS names of other members. The node keeps asking them.
+ * @param seeds Addresses or DNS names of other members, or jdbc for a table in the application's database. The node keeps asking them.
+ * @param prefer Which instances look-ups prefer, by the members' tags zone and region.
  * @param voters Names of the members that vote on leases, usually three. The same on all members.
  * @param leaseGroup Group whose leases this member takes. Each group has its own voters and lock names.
  * @param maxLeaseTerm Longest term of a lease, and the term of ShedLock's locks. The same in the whole group.
@@ -35,6 +37,7 @@ record HearsayProperties(
         @DefaultValue("0.0.0.0:7946") String bind,
         @Nullable String advertise,
         @DefaultValue List<String> seeds,
+        @DefaultValue("none") Prefer prefer,
         @DefaultValue List<String> voters,
         @Nullable String leaseGroup,
 
@@ -108,13 +111,17 @@ record HearsayProperties(
             @DefaultValue("5s") @DurationUnit(ChronoUnit.SECONDS)
             Duration readinessInterval) {}
 
-    /** Returns the seeds without blanks, and refuses what cannot be one. */
+    /** Returns the fixed seeds without blanks, and refuses what cannot be one. */
     List<String> checkedSeeds() {
         List<String> checked = seeds.stream()
                 .map(String::strip)
-                .filter(seed -> !seed.isEmpty())
+                .filter(seed -> !seed.isEmpty() && !SeedTableConfiguration.namesTable(seed))
                 .toList();
         for (String seed : checked) {
+            if (seed.matches("(?i)jdbc:[a-z].*")) {
+                throw new InvalidPropertyException(
+                        "hearsay.seeds", "write only jdbc here, and the URL in spring.datasource.url");
+            }
             if (InvalidPropertyException.requireResolved("hearsay.seeds", seed)
                     .chars()
                     .allMatch(Character::isDigit)) {

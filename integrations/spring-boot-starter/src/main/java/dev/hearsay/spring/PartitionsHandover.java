@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.partition.Partitions;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,12 +35,16 @@ final class PartitionsHandover extends LifecycleStep implements BeanPostProcesso
             } catch (UnsupportedOperationException | IllegalStateException noPartitions) {
                 return bean;
             }
-            if (!joined
-                    && !context.getBean(HearsayProperties.class).checkedSeeds().isEmpty()) {
+            if (!joined && hasSeeds()) {
                 holds.add(Partitions.lifecycle(cluster).hold());
             }
         }
         return bean;
+    }
+
+    private boolean hasSeeds() {
+        return !context.getBean(HearsayProperties.class).checkedSeeds().isEmpty()
+                || context.getBeanNamesForType(SeedSource.class, true, false).length > 0;
     }
 
     void allowAcquiring() {

@@ -22,7 +22,20 @@ public interface Pool {
     /**
      * Completes when this node has joined through its seeds and {@linkplain State#caughtUp() caught up} with the shared
      * state. A node without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
-     * the future stays pending while no seed answers. It fails with {@link IllegalStateException} when the node closes.
+     * the future stays pending while no seed answers, and after a {@link Cluster#join(java.util.Collection) join} that
+     * reached nobody, until the node meets a member. It fails with {@link IllegalStateException} when the node closes.
      */
     CompletableFuture<Void> joined();
+
+    /**
+     * Replaces the search as {@link Cluster#seeds} does, and also asks these sources in each round. A node that is alone
+     * acquires no partition and no claim until each source has answered once.
+     *
+     * @throws IllegalArgumentException if a seed is malformed, or a source {@linkplain SeedSource#requiresEncryption
+     *     requires encryption} and the node has none
+     */
+    void seeds(Seeds seeds, List<? extends SeedSource> sources);
+
+    /** Returns whether this node still waits for the first answer of a seed source, or is trying the seeds in it. */
+    boolean awaitsSeedSource();
 }

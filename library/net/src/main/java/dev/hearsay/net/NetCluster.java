@@ -200,6 +200,13 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     }
 
     @Override
+    protected final Runnable callSeedSource(Runnable call) {
+        Thread thread = resources.workers().forApplications("hearsay-seeds").newThread(call);
+        thread.start();
+        return thread::interrupt;
+    }
+
+    @Override
     protected final CheckRunner checkRunner() {
         NetCheckRunner runner = new NetCheckRunner(
                 HearsayRuntime.TRANSPORT,

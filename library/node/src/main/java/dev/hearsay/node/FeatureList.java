@@ -5,6 +5,7 @@ import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
+import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.lease.NodeLeases;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
@@ -30,6 +31,7 @@ final class FeatureList {
     /** Lists the features, and starts none but the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
     static Features of(
             FeatureContext node,
+            Joins joins,
             Connection.Dialer dialer,
             Supplier<CheckRunner> checks,
             @Nullable StateStore store,
@@ -45,7 +47,7 @@ final class FeatureList {
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
-        all.add(NodePool.class, NodePool::new);
+        all.add(NodePool.class, context -> new NodePool(context, joins));
         all.add(NodeConditions.class, context -> new NodeConditions(context, version))
                 .answers(NodeConditions::answer);
         all.get(NodeConditions.class);

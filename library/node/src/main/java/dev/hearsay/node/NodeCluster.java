@@ -12,6 +12,7 @@ import dev.hearsay.api.Keys;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestHandler;
@@ -36,6 +37,7 @@ import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
+import dev.hearsay.node.join.SourceRunner;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.partition.NodePartitions;
@@ -112,7 +114,8 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         D driver(NodeHost host);
 
         /** Returns the store for shared state, or null for none. Called after {@link #driver}. */
-        @Nullable StateStore store();
+        @Nullable
+        StateStore store();
     }
 
     /** Puts a node together. The driver starts it later. */
@@ -129,10 +132,10 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         FeatureContext context = new Context();
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
-        this.joins = new Joins(setup, driver, promises, this::resolve);
+        this.joins = new Joins(setup, driver, promises, this::resolve, this::callSeedSource);
 
-        this.features =
-                FeatureList.of(context, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
+        this.features = FeatureList.of(
+                context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
     }
 
@@ -140,6 +143,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     /** Finds a seed's addresses, at least one, or fails with {@link Seed.Unresolved}. May complete on any thread. */
     protected abstract CompletableFuture<List<Address>> resolve(Seed seed);
+
+    /** On the loop: see {@link SourceRunner}. */
+    protected abstract Runnable callSeedSource(Runnable call);
 
     /** Makes the runner of health checks. Called at most once, on any thread. */
     protected abstract CheckRunner checkRunner();
@@ -208,7 +214,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public void seeds(Seeds seeds) {
-        joins.seeds(seeds);
+        seeds(seeds, List.of());
+    }
+
+    /** Does what {@link dev.hearsay.api.Pool#seeds} does, also on bare memberlist. */
+    public final void seeds(Seeds seeds, List<SeedSource> sources) {
+        joins.seeds(seeds, sources);
     }
 
     @Override
@@ -485,6 +496,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         Map<String, Object> figures =
                 Figures.byName(driver.snapshot(), driver.wire(), listenerDropped.get(), kept(), state.figures());
         features.addFigures(figures);
+        joins.addFigures(figures);
         return figures;
     }
 
@@ -684,7 +696,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
                     tell(news);
-                    shutdown.onLeft();
+                    joins.withdraw(shutdown::onLeft);
 
                 } else {
                     onUpper(event);
@@ -703,6 +715,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         @Override
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
+            joins.stop();
             if (cause != null) {
                 driver.conditions()
                         .raiseQuietly(ConditionKind.BROKEN, String.valueOf(cause.getMessage()), "restart the process");

@@ -2,8 +2,11 @@ package dev.hearsay.node;
 
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Pool;
+import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
@@ -15,9 +18,11 @@ final class NodePool implements Pool, Feature {
     private static final long CHECK_NANOS = 20_000_000;
 
     private final FeatureContext context;
+    private final Joins joins;
 
-    NodePool(FeatureContext context) {
+    NodePool(FeatureContext context, Joins joins) {
         this.context = context;
+        this.joins = joins;
     }
 
     @Override
@@ -34,12 +39,23 @@ final class NodePool implements Pool, Feature {
         return result;
     }
 
+    @Override
+    public void seeds(Seeds seeds, List<? extends SeedSource> sources) {
+        joins.seeds(seeds, sources);
+    }
+
+    @Override
+    public boolean awaitsSeedSource() {
+        return joins.awaitsSource();
+    }
+
     private void completeWhenJoined(CompletableFuture<Void> result) {
         NodeLoop loop = context.loop();
         if (result.isDone() || loop.stopped()) {
             return;
         }
         if (!context.joining()
+                && !joins.expectsOthers()
                 && !loop.conditions().has(ConditionKind.CUT_OFF)
                 && context.feature(NodeSharedState.class).hasCaughtUp()) {
             context.promises().complete(result, null);

@@ -87,7 +87,8 @@ final class Engine {
         return nodes;
     }
 
-    @Nullable Invariants invariants() {
+    @Nullable
+    Invariants invariants() {
         return invariants;
     }
 
@@ -101,7 +102,8 @@ final class Engine {
     }
 
     /** Returns the machine that has the address, or null. */
-    @Nullable SimNode at(Address address) {
+    @Nullable
+    SimNode at(Address address) {
         return addresses.at(address);
     }
 
@@ -294,6 +296,7 @@ final class Engine {
             traffic.packetsMissed++;
             return;
         }
+        countBetweenZones(from, target, bytes);
         carrier.carry(from, target, message, bytes);
     }
 
@@ -317,7 +320,16 @@ final class Engine {
         if (streamsCounted) {
             countStream(from, sizes.of(message));
         }
+        if (to != null && links.crossesZones(from.index(), to.index())) {
+            from.bytesToOtherZones += sizes.of(message);
+        }
         return to == null ? message : codec.stream(from, to, message);
+    }
+
+    void countBetweenZones(SimNode from, SimNode to, long bytes) {
+        if (links.crossesZones(from.index(), to.index())) {
+            from.bytesToOtherZones += bytes;
+        }
     }
 
     void countStream(SimNode from, long bytes) {

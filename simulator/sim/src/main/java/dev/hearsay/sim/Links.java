@@ -97,6 +97,10 @@ final class Links {
         between[other * zones.count() + one] = path;
     }
 
+    boolean crossesZones(int from, int to) {
+        return zones.of(from) != zones.of(to);
+    }
+
     /** Returns the path from one node to another. */
     Path path(int from, int to) {
         return between.length == 0 ? common : between[zones.of(from) * zones.count() + zones.of(to)];

@@ -51,6 +51,7 @@ public final class SimNode {
     long packetsReceived;
     long bytesReceived;
     long streamBytesSent;
+    long bytesToOtherZones;
     long streamBytesReceived;
     long lastIncarnation;
     int starts;
@@ -149,6 +150,11 @@ public final class SimNode {
         return streamBytesSent;
     }
 
+    /** Returns the bytes of packets, streams and links that it has sent to other {@link Zones}, without IP's headers. */
+    public long bytesToOtherZones() {
+        return bytesToOtherZones;
+    }
+
     /**
      * Returns bytes of the requests and replies that its process took from streams; 0 unless
      * {@linkplain SimulationBuilder#countStreams counted}.
@@ -197,7 +203,8 @@ public final class SimNode {
         return disk;
     }
 
-    @Nullable SimProcess process() {
+    @Nullable
+    SimProcess process() {
         return process;
     }
 
@@ -226,7 +233,8 @@ public final class SimNode {
         return inbox;
     }
 
-    @Nullable Processor processor() {
+    @Nullable
+    Processor processor() {
         return processor;
     }
 

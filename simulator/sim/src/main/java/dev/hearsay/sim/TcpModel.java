@@ -51,6 +51,7 @@ public final class TcpModel {
             recovery = Math.max(recovery, fast ? 2 * latency * losses : RETRANSMIT_NANOS * ((1L << losses) - 1));
         }
         engine.countStream(from, sent);
+        engine.countBetweenZones(from, to, sent);
         to.streamBytesReceived += bytes;
         long uplink = path.limited() ? path.streamUplink(from.index(), sent, engine.now(), Long.MAX_VALUE) : 0;
         return uplink + recovery + latency;

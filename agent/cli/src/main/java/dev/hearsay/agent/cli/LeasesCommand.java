@@ -7,10 +7,14 @@ import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.LeaseClient;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.agent.rpc.RpcMember;
+import dev.hearsay.node.runtime.Locality;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 
@@ -54,7 +58,24 @@ final class LeasesCommand extends FormattedCommand {
             }
             out.println("\n" + holders(body.path("claims"), "Claim", "No name is claimed."));
         }
+        List<String> voters = body.path("voters").findValuesAsText("name");
+        if (voters.size() > 1) {
+            warnOfSharedZone(voters, agent.members("", "", Map.of()));
+        }
         return problem.isEmpty() || body.path("voters").isEmpty() ? 0 : 1;
+    }
+
+    private void warnOfSharedZone(List<String> voters, List<RpcMember> members) {
+        Map<Locality, Long> counts = members.stream()
+                .filter(member -> voters.contains(member.name()))
+                .map(member -> Locality.of(member.tags()))
+                .collect(Collectors.groupingBy(locality -> locality, Collectors.counting()));
+        counts.forEach((locality, count) -> {
+            if (!locality.zone().isEmpty() && 2 * count > voters.size()) {
+                err.println("Warning: " + count + " of " + voters.size() + " voters are in zone "
+                        + PlainText.line(locality.toString()) + ". No lease can be granted while it is down.");
+            }
+        });
     }
 
     private static String holders(JsonNode items, String kind, String none) {

@@ -97,12 +97,35 @@ record RawValue(
         List<String> addresses = items();
         if (addresses.stream().anyMatch(address -> address.contains("provider=") || address.contains("{{"))) {
             // The value is not repeated: it often has credentials in it.
+            throw new ConfigException(origin()
+                    + ": cloud auto-join and templates are not supported: write addresses or a DNS name,"
+                    + " or give retry_join 'exec=COMMAND' with a command that prints addresses");
+        }
+        if (addresses.stream().anyMatch(SeedCommand::matches)) {
             throw new ConfigException(
-                    origin()
-                            + ": cloud auto-join and templates are not supported: write addresses, or a DNS name that has them");
+                    origin() + ": exec= works only as a whole value of -retry-join, or of retry_join in a file");
         }
         each(addresses, address -> HostPort.parse(address, defaultPort));
         return addresses;
+    }
+
+    /** Returns the addresses, and then the {@linkplain SeedCommand commands}. Only a flag or a file may have those. */
+    List<String> addressesAndCommands(int defaultPort) throws ConfigException {
+        boolean variable = byFlag() && !name.startsWith("-");
+        List<String> commands = texts.stream()
+                .filter(text -> !variable && SeedCommand.matches(text))
+                .toList();
+        try {
+            commands.forEach(SeedCommand::words);
+        } catch (IllegalArgumentException e) {
+            // Its arguments may hold credentials.
+            throw new ConfigException(origin() + ": " + e.getMessage());
+        }
+        List<String> others =
+                texts.stream().filter(text -> !commands.contains(text)).toList();
+        List<String> all = new RawValue(setting, name, where, others, pairs, null).addresses(defaultPort);
+        all.addAll(commands);
+        return all;
     }
 
     /** Returns at least one network. One text may hold several, separated by commas. */

@@ -80,7 +80,7 @@ public enum Setting {
             .key("Members to join through at the start. If none answers, the agent exits with 1.")
             .example("[192.0.2.11, 192.0.2.12]")),
     REPLAY(onOff("replay_on_join", false).flag("-replay", "Replays recent user events when joining at the start.")),
-    RETRY_JOIN(list("retry_join", value -> value.addresses(7946))
+    RETRY_JOIN(list("retry_join", value -> value.addressesAndCommands(7946))
             .flag("-retry-join", "ADDR", "A member to join through, retried while the agent runs. May be repeated.")
             .key("Members to join through, retried while the agent runs.")
             .example("[192.0.2.11, 192.0.2.12]")),
@@ -205,6 +205,8 @@ public enum Setting {
                     "-datacenter",
                     "NAME",
                     "The cluster's name in Consul's API and in DNS. Agents that set different ones do not join.")),
+    PREFER(choice("prefer", "none", "none|zone|region")
+            .flag("-prefer", "Which instances DNS prefers, by the members' tags zone and region.")),
     ALLOW_MIXED_DATACENTERS(onOff("allow_mixed_datacenters", false)
             .flag(
                     "-allow-mixed-datacenters",

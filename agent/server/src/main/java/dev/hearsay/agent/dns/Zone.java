@@ -8,6 +8,7 @@ import dev.hearsay.agent.dns.ResourceRecord.Srv;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.service.NodeServices;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.util.NetUtil;
@@ -101,6 +102,12 @@ final class Zone {
             return nothing(
                     !tagged(all, tag -> tag.endsWith("." + subject.tag())).isEmpty());
         }
+        Answer preferred = records(question, cluster.feature(NodeServices.class).narrow(instances));
+        // The preferred instances may all have addresses of the other family.
+        return preferred.records().isEmpty() ? records(question, instances) : preferred;
+    }
+
+    private Answer records(Question question, List<ServiceInstance> instances) {
         return question.type().equals(DnsRecordType.SRV)
                 ? locations(question, instances)
                 : addresses(question, instances);

@@ -7,6 +7,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Prefer;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
@@ -166,6 +167,16 @@ public final class AgentServices implements Services, AutoCloseable {
     @Override
     public Optional<ServiceInstance> roundRobin(String name) {
         return node.roundRobin(name);
+    }
+
+    @Override
+    public void prefer(Prefer scope) {
+        node.prefer(scope);
+    }
+
+    @Override
+    public List<ServiceInstance> candidates(String name) {
+        return node.candidates(name);
     }
 
     @Override

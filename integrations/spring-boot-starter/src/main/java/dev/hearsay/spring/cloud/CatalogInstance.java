@@ -1,6 +1,5 @@
 package dev.hearsay.spring.cloud;
 
-import dev.hearsay.api.service.Services;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,8 @@ final class CatalogInstance implements ServiceInstance {
     }
 
     /** Returns the instances that should get calls. */
-    static List<ServiceInstance> of(Services services, String name) {
-        return services.instances(name).stream()
+    static List<ServiceInstance> of(List<dev.hearsay.api.service.ServiceInstance> healthy) {
+        return healthy.stream()
                 .filter(each -> each.weight() > 0)
                 .<ServiceInstance>map(CatalogInstance::new)
                 .toList();

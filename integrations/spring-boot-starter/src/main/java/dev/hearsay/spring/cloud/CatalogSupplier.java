@@ -1,7 +1,12 @@
 package dev.hearsay.spring.cloud;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
@@ -18,7 +23,21 @@ final class CatalogSupplier extends DelegatingServiceInstanceListSupplier {
 
     @Override
     public Flux<List<ServiceInstance>> get() {
-        return Mono.fromFuture(() -> lookups.instances(getServiceId()))
+        return read(lookups::candidates);
+    }
+
+    /** A retry may go to any zone, because the instance that failed may be the last of its own. */
+    @Override
+    @SuppressWarnings("rawtypes") // Spring's signature.
+    public Flux<List<ServiceInstance>> get(@Nullable Request request) {
+        boolean retry = request != null
+                && request.getContext() instanceof RetryableRequestContext context
+                && context.getPreviousServiceInstance() != null;
+        return retry ? read(lookups::instances) : get();
+    }
+
+    private Flux<List<ServiceInstance>> read(Function<String, CompletableFuture<List<ServiceInstance>>> lookup) {
+        return Mono.fromFuture(() -> lookup.apply(getServiceId()))
                 .flatMapMany(instances ->
                         instances.isEmpty() ? delegate.get().map(CatalogSupplier::foreign) : Flux.just(instances));
     }

@@ -4,17 +4,27 @@ import dev.hearsay.api.service.Services;
 import dev.hearsay.spring.join.FirstJoin;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.springframework.cloud.client.ServiceInstance;
 
 /** Reads the catalog in memory. Before the catalog has arrived, a look-up waits or fails instead of answering "none". */
 record Lookups(Services services, FirstJoin join) {
     CompletableFuture<List<ServiceInstance>> instances(String name) {
-        List<ServiceInstance> known = CatalogInstance.of(services, name);
+        return read(() -> CatalogInstance.of(services.instances(name)));
+    }
+
+    /** Returns the instances for one call, which may be those of one zone. */
+    CompletableFuture<List<ServiceInstance>> candidates(String name) {
+        return read(() -> CatalogInstance.of(services.candidates(name)));
+    }
+
+    private CompletableFuture<List<ServiceInstance>> read(Supplier<List<ServiceInstance>> catalog) {
+        List<ServiceInstance> known = catalog.get();
         if (!known.isEmpty()) {
             return CompletableFuture.completedFuture(known);
         }
         return join.begin().thenApply(waited -> {
-            List<ServiceInstance> instances = CatalogInstance.of(services, name);
+            List<ServiceInstance> instances = catalog.get();
             if (instances.isEmpty()) {
                 join.requireCatalog();
             }

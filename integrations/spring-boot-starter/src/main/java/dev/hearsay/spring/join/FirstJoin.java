@@ -3,6 +3,8 @@ package dev.hearsay.spring.join;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Pool;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
@@ -11,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,16 +30,20 @@ public final class FirstJoin {
 
     private final Cluster cluster;
     private final List<String> seeds;
+    private final Supplier<List<SeedSource>> findSeedSources;
     private final Duration timeout;
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
+    private volatile List<SeedSource> seedSources = List.of();
     private volatile boolean complete;
     private volatile long progressNanos;
     private boolean begun;
 
     /** Prepares a join that waits at most the timeout for each sign of progress. */
-    public FirstJoin(Cluster cluster, List<String> seeds, Duration timeout) {
+    public FirstJoin(
+            Cluster cluster, List<String> seeds, Supplier<List<SeedSource>> findSeedSources, Duration timeout) {
         this.cluster = cluster;
         this.seeds = List.copyOf(seeds);
+        this.findSeedSources = findSeedSources;
         this.timeout = timeout;
     }
 
@@ -47,7 +55,7 @@ public final class FirstJoin {
      */
     public CompletableFuture<Void> begin() {
         if (!waited.isDone()) {
-            beginOnce();
+            beginOnce(findSeedSources.get());
         }
         return waited.copy();
     }
@@ -55,25 +63,35 @@ public final class FirstJoin {
     /**
      * Call it before answering "none".
      *
-     * @throws IllegalStateException if other members have a catalog that has not arrived
+     * @throws IllegalStateException if other members have a catalog that has not arrived, or no seed source has said
+     *     whether there are any
      */
     public void requireCatalog() {
+        if (!complete && awaitsSeedSource()) {
+            throw new IllegalStateException("Hearsay is still looking for members in " + seedSources + ". Try again");
+        }
         if (!complete && !sources().isEmpty()) {
             throw new IllegalStateException(
                     "Hearsay has joined the cluster, but the catalog has not arrived yet. Try again");
         }
     }
 
-    private synchronized void beginOnce() {
+    private synchronized void beginOnce(List<SeedSource> found) {
         if (begun) {
             return;
         }
-        if (seeds.isEmpty()) {
+        if (seeds.isEmpty() && found.isEmpty()) {
             complete = true;
             waited.complete(null);
             return;
         }
-        cluster.seeds(new Seeds(seeds, RETRY, false, this::onAsked));
+        seedSources = found;
+        Seeds search = new Seeds(seeds, RETRY, false, this::onAsked);
+        if (found.isEmpty()) {
+            cluster.seeds(search);
+        } else {
+            Pool.of(cluster).seeds(search, found);
+        }
         begun = true;
         progressNanos = System.nanoTime();
         Cluster.Subscription progress = cluster.state().watch(new StateListener() {
@@ -126,7 +144,7 @@ public final class FirstJoin {
             log.info(
                     "Member '{}' has joined through {}. Live members: {}",
                     cluster.self().name(),
-                    seeds,
+                    allSeeds(),
                     cluster.members().stream()
                             .filter(member -> member.status().live())
                             .count());
@@ -146,14 +164,22 @@ public final class FirstJoin {
         if (!timeout.isZero()) {
             log.warn(
                     "No catalog from {} within {} ms (hearsay.join-timeout). The application starts and keeps asking",
-                    seeds,
+                    allSeeds(),
                     timeout.toMillis());
         }
-        if (sources().isEmpty()) {
+        if (sources().isEmpty() && !awaitsSeedSource()) {
             // Nobody has answered: this member begins the cluster.
             complete = true;
         }
         waited.complete(null);
+    }
+
+    private boolean awaitsSeedSource() {
+        return !seedSources.isEmpty() && Pool.of(cluster).awaitsSeedSource();
+    }
+
+    private List<?> allSeeds() {
+        return Stream.concat(seeds.stream(), seedSources.stream()).toList();
     }
 
     /** Returns some live members that share state with this one. */

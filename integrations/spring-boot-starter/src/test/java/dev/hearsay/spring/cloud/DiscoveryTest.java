@@ -1,15 +1,18 @@
 package dev.hearsay.spring.cloud;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.Services;
 import dev.hearsay.spring.Contexts;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -29,7 +32,9 @@ import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCom
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.simple.reactive.SimpleReactiveDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerUriTools;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
@@ -149,6 +154,46 @@ class DiscoveryTest {
                     .run(context ->
                             assertThat(context.getBean(EarlyCaller.class).found).hasSize(1));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"hearsay.prefer=zone", BALANCER + "configurations=zone-preference"})
+    void the_load_balancer_prefers_the_zone_of_the_tag(String property) {
+        try (Cluster far = Hearsay.builder()
+                .name("far")
+                .tag("zone", "b")
+                .bind("127.0.0.1", 0)
+                .start()) {
+            far.services().register(Service.of("stock", 2)).join();
+            runner.withPropertyValues(
+                            property,
+                            "hearsay.tags.zone=a",
+                            "hearsay.join-timeout=10m",
+                            "hearsay.seeds=127.0.0.1:" + far.self().address().getPort())
+                    .run(context -> {
+                        assertEquals(List.of(2), ports(context));
+                        services(context).register(Service.of("stock", 1)).join();
+                        assertEquals(List.of(1), ports(context));
+                        List<ServiceInstance> all =
+                                context.getBean(DiscoveryClient.class).getInstances("stock");
+                        assertThat(all).hasSize(2);
+                        var retry = new DefaultRequest<>(new RetryableRequestContext(all.get(1)));
+                        assertThat(context.getBean(LoadBalancerClientFactory.class)
+                                        .getInstance("stock", ServiceInstanceListSupplier.class)
+                                        .get(retry)
+                                        .blockFirst())
+                                .hasSize(property.startsWith(BALANCER) ? 1 : 2);
+                    });
+        }
+    }
+
+    @Test
+    void a_look_up_fails_while_the_seed_source_has_never_answered() {
+        runner.withPropertyValues("hearsay.join-timeout=0")
+                .withBean(SeedSource.class, () -> self -> {
+                    throw new IOException("down");
+                })
+                .run(context -> assertThatThrownBy(() -> ports(context)).hasMessageContaining("still looking"));
     }
 
     static class EarlyCaller {

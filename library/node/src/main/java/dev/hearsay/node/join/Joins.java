@@ -3,6 +3,7 @@ package dev.hearsay.node.join;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.callback.Promises;
@@ -10,9 +11,11 @@ import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A node's joins: single ones ({@link JoinRun}), and the standing search ({@link RetryJoin}). Any thread. */
@@ -22,19 +25,28 @@ public final class Joins {
     private final Promises promises;
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
     private final RetryJoin search;
+    private final SeedSources sources;
     private final Queue<CompletableFuture<JoinResult>> single = new ConcurrentLinkedQueue<>();
+
+    /** On the loop: how many single joins have begun, and reached nobody, since the node last had company. */
+    private int fruitless;
+
+    /** Sources that have been given, and have not reached the loop yet. */
+    private final AtomicInteger sourcesOnTheirWay = new AtomicInteger();
 
     /** The resolver finds a seed's addresses, or fails with {@link Seed.Unresolved}. */
     public Joins(
             NodeSetup setup,
             NodeLoop loop,
             Promises promises,
-            Function<Seed, CompletableFuture<List<Address>>> resolver) {
+            Function<Seed, CompletableFuture<List<Address>>> resolver,
+            SourceRunner runner) {
         this.setup = setup;
         this.loop = loop;
         this.promises = promises;
         this.resolver = resolver;
-        this.search = new RetryJoin(setup, loop, resolver, promises::run);
+        this.sources = new SeedSources(loop, runner, setup.port());
+        this.search = new RetryJoin(setup, loop, resolver, promises::run, sources);
     }
 
     /** See {@link dev.hearsay.api.Cluster#join(Collection, boolean)}. */
@@ -51,7 +63,12 @@ public final class Joins {
         requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
         List<Seed> parsed = Seed.parse(seeds, setup.port());
         CompletableFuture<JoinResult> result = promises.make();
-        JoinRun run = new JoinRun(loop, setup, parsed, replay, done -> promises.complete(result, done));
+        JoinRun run = new JoinRun(loop, setup, parsed, replay, done -> {
+            if (!former && fruitless > 0 && done.seeds().stream().allMatch(JoinResult.Seed::self)) {
+                fruitless--;
+            }
+            promises.complete(result, done);
+        });
         if (former) {
             run.requireOwnCluster();
         }
@@ -62,13 +79,57 @@ public final class Joins {
         });
         single.removeIf(CompletableFuture::isDone);
         single.add(result);
-        loop.command(() -> run.start(resolver));
+        loop.command(() -> {
+            if (!former && loop.snapshot().live() <= 1) {
+                fruitless++;
+            }
+            run.start(resolver);
+        });
         return result;
     }
 
-    /** See {@link dev.hearsay.api.Cluster#seeds}. */
-    public void seeds(Seeds seeds) {
-        loop.command(search.begin(requireNonNull(seeds, "seeds is null")));
+    /** See {@link dev.hearsay.api.Pool#seeds}. */
+    public void seeds(Seeds seeds, List<? extends SeedSource> from) {
+        List<SeedSource> copy = List.copyOf(requireNonNull(from, "sources is null"));
+        for (SeedSource source : copy) {
+            if (source.requiresEncryption() && loop.wire().keyring() == null) {
+                throw new IllegalArgumentException("seeds from " + source
+                        + " need encryption, or a copy of the data would lead other environments here."
+                        + " Set 'encrypt' to a key from 'hearsay keygen', another in each environment");
+            }
+        }
+        Runnable begin = search.begin(requireNonNull(seeds, "seeds is null"), copy);
+        sourcesOnTheirWay.addAndGet(copy.size());
+        loop.command(() -> {
+            begin.run();
+            sourcesOnTheirWay.addAndGet(-copy.size());
+        });
+    }
+
+    /** See {@link dev.hearsay.api.Pool#awaitsSeedSource}. */
+    public boolean awaitsSource() {
+        return sourcesOnTheirWay.get() > 0
+                || (search.inFirstRound() && !sources.callers().isEmpty());
+    }
+
+    /** On the loop: returns whether a single join has expected others, and the node has met nobody since. */
+    public boolean expectsOthers() {
+        return fruitless > 0;
+    }
+
+    /** On the loop: withdraws from the sources, and then runs the action. */
+    public void withdraw(Runnable next) {
+        var unused = sources.replace(List.of()).thenRun(next);
+    }
+
+    /** On the loop: the node has stopped. */
+    public void stop() {
+        sources.callers().forEach(SourceCaller::interrupt);
+    }
+
+    /** Adds the sources' figures to the node's statistics. */
+    public void addFigures(Map<String, Object> figures) {
+        sources.addFigures(figures);
     }
 
     /** Returns whether the node may not have met the cluster yet. */
@@ -78,6 +139,9 @@ public final class Joins {
 
     /** On the loop: the members may have changed. */
     public void onChange() {
+        if (fruitless > 0 && loop.snapshot().live() > 1) {
+            fruitless = 0;
+        }
         search.onChange();
     }
 }

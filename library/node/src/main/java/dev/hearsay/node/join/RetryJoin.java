@@ -1,6 +1,7 @@
 package dev.hearsay.node.join;
 
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
@@ -50,10 +51,11 @@ final class RetryJoin {
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
     private final Consumer<Runnable> executor;
     private final Prng random;
+    private final SeedSources sources;
 
     private Seeds seeds = Seeds.of();
     private List<Seed> parsed = List.of();
-    private @Nullable JoinRun round;
+    private @Nullable SeedRound round;
     private @Nullable Runnable pause;
     private long pauseEnds;
     private volatile boolean firstRound;
@@ -76,7 +78,9 @@ final class RetryJoin {
             NodeSetup setup,
             NodeLoop loop,
             Function<Seed, CompletableFuture<List<Address>>> resolver,
-            Consumer<Runnable> executor) {
+            Consumer<Runnable> executor,
+            SeedSources sources) {
+        this.sources = sources;
         this.setup = setup;
         this.name = setup.name();
         this.loop = loop;
@@ -90,7 +94,7 @@ final class RetryJoin {
      *
      * @throws IllegalArgumentException if a seed is malformed
      */
-    Runnable begin(Seeds wanted) {
+    Runnable begin(Seeds wanted, List<SeedSource> wantedSources) {
         List<Seed> understood = Seed.parse(wanted.addresses(), setup.port());
         return () -> {
             if (round != null) {
@@ -98,8 +102,9 @@ final class RetryJoin {
             }
             seeds = wanted;
             parsed = understood;
-            firstRound = !understood.isEmpty();
-            if (understood.isEmpty() && cutOff) {
+            var unused = sources.replace(wantedSources);
+            firstRound = hasSeeds();
+            if (!firstRound && cutOff) {
                 loop.conditions().clear(ConditionKind.CUT_OFF);
             }
             cutOff = false;
@@ -109,7 +114,11 @@ final class RetryJoin {
         };
     }
 
-    /** Returns whether the seeds are being asked for the first time; any thread. */
+    private boolean hasSeeds() {
+        return !parsed.isEmpty() || !sources.callers().isEmpty();
+    }
+
+    /** Returns whether the seeds are being asked for the first time, or a lone node awaits a source's first answer; any thread. */
     boolean inFirstRound() {
         return firstRound;
     }
@@ -129,47 +138,63 @@ final class RetryJoin {
 
     private void ask() {
         cancelPause();
-        if (loop.stopped() || parsed.isEmpty() || gone()) {
+        if (loop.stopped() || !hasSeeds() || gone()) {
             firstRound = false;
             return;
         }
         int before = loop.snapshot().live();
-        JoinRun next =
-                new JoinRun(loop, setup, parsed, seeds.replay(), result -> asked(result, before), FEW, this::isLive);
+        SeedRound next = new SeedRound(this::startJoin, result -> asked(result, before));
         round = next;
-        next.start(resolver);
+        next.start(parsed, sources.callers());
         if (setup.voters().lackMajority(loop)) {
             loop.schedule(() -> askBeside(next), 2 * WITHOUT_MAJORITY.toNanos());
         }
     }
 
+    private JoinRun startJoin(List<Seed> through, Consumer<JoinResult> onDone) {
+        // A source may answer after the node has left.
+        JoinRun run = new JoinRun(loop, setup, gone() ? List.of() : through, seeds.replay(), onDone, FEW, this::isLive);
+        run.start(resolver);
+        return run;
+    }
+
     /** A round that began during a split waits out its timeouts, while the missing voters may be back. */
-    private void askBeside(JoinRun slow) {
+    private void askBeside(SeedRound slow) {
         if (slow.equals(round)
                 && !loop.stopped()
                 && !gone()
                 && (reached || !alone())
                 && setup.voters().lackMajority(loop)) {
-            new JoinRun(loop, setup, parsed, seeds.replay(), result -> {}, FEW, this::isLive).start(resolver);
+            new SeedRound(this::startJoin, result -> {}).start(parsed, sources.callers());
         }
     }
 
     private void asked(JoinResult result, int before) {
+        int unanswered = round == null ? 0 : round.unanswered();
         round = null;
         if (loop.stopped()) {
             return;
         }
         loop.publish();
-        tell(result, before);
-        firstRound = false;
+        tell(result, before, unanswered);
+        firstRound &= unanswered > 0 && alone();
         reached |= result.contacted() > 0 || !alone();
-        Duration usual = alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
-        pause(!reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual);
+        pause(pauseAfter(result));
         Consumer<? super JoinResult> listener = seeds.onAsked();
         executor.accept(() -> listener.accept(result));
     }
 
-    private void tell(JoinResult result, int before) {
+    private Duration pauseAfter(JoinResult result) {
+        boolean listedAlone = parsed.isEmpty() && alone() && !cutOff && result.onlySelf();
+        if (listedAlone && loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
+            // Newcomers find it in its sources, so a cluster of one need not keep them busy.
+            return Seeds.IN_COMPANY;
+        }
+        Duration usual = alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
+        return !reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual;
+    }
+
+    private void tell(JoinResult result, int before, int unanswered) {
         int now = loop.snapshot().live();
         if (result.contacted() > 0 && now > before) {
             log.info(
@@ -186,19 +211,23 @@ final class RetryJoin {
         if (!alone()) {
             aloneSince = loop.nanoTime();
         } else if (cutOff) {
-            reportCutOff(result);
+            reportCutOff(result, unanswered);
         } else if (wasCutOff && !reached) {
             // Its seeds have turned out to be this node alone.
             loop.conditions().clear(ConditionKind.CUT_OFF);
         }
     }
 
-    private void reportCutOff(JoinResult result) {
+    private void reportCutOff(JoinResult result, int unanswered) {
         String detail = "it is alone, and none of its seeds has let it join (" + result.failures() + ")";
-        String remedy = "check the seeds and the network. It keeps trying";
+        String remedy = sources.callers().isEmpty()
+                ? "check the seeds and the network. It keeps trying"
+                : "check the seed source, the network, and the addresses that members advertise. It keeps trying";
+        // A failing source has had its own warning.
+        boolean warned = result.seeds().size() == unanswered;
         boolean refused =
                 result.seeds().stream().anyMatch(seed -> seed.error().startsWith(StreamFailure.DENIED.text()));
-        if (refused || loop.nanoTime() - aloneSince >= QUIET.toNanos()) {
+        if (refused || (!warned && loop.nanoTime() - aloneSince >= QUIET.toNanos())) {
             loop.conditions().raise(ConditionKind.CUT_OFF, detail, remedy);
         } else {
             loop.conditions().raiseQuietly(ConditionKind.CUT_OFF, detail, remedy);

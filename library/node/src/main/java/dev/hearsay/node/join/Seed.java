@@ -47,6 +47,9 @@ public record Seed(String text, String host, int port) {
      * @throws IllegalArgumentException naming the seed, what is wrong with it, and the rule
      */
     public static Seed parse(String text, int defaultPort) {
+        if (text.strip().regionMatches(true, 0, "exec=", 0, "exec=".length())) {
+            throw bad("exec=...", "only an agent's -retry-join runs a command");
+        }
         HostPort address;
         try {
             address = HostPort.parse(text.substring(text.indexOf('/') + 1).strip(), -1)

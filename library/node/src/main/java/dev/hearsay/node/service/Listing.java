@@ -2,6 +2,7 @@ package dev.hearsay.node.service;
 
 import dev.hearsay.api.service.HealthStatus;
 import dev.hearsay.api.service.ServiceInstance;
+import dev.hearsay.core.Prng;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +27,7 @@ public final class Listing {
     private final AtomicLong position;
 
     private volatile @Nullable Lists lists;
+    private volatile @Nullable ZoneListings zones;
 
     Listing(long seed) {
         this(TreePMap.empty(), new AtomicLong(seed >>> 2));
@@ -88,6 +90,15 @@ public final class Listing {
     /** Picks the instances in turn. */
     public Optional<ServiceInstance> next() {
         return at(position.getAndAdd(lists().stride));
+    }
+
+    ZoneListings zones(ZonePreference preference) {
+        ZoneListings made = zones;
+        if (made == null || !made.follows(preference)) {
+            made = new ZoneListings(preference, healthy(), Prng.mix(position.incrementAndGet()));
+            zones = made;
+        }
+        return made;
     }
 
     private Lists lists() {

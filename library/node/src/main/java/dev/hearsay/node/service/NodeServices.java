@@ -6,6 +6,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
 import dev.hearsay.api.service.HealthStatus;
+import dev.hearsay.api.service.Prefer;
 import dev.hearsay.api.service.Registration;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
@@ -17,6 +18,7 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.Figures;
+import dev.hearsay.node.runtime.Locality;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,9 +43,11 @@ public final class NodeServices implements Services, Feature {
     private final List<Watch> watches = new CopyOnWriteArrayList<>();
     private final List<Consumer<Set<String>>> followers = new CopyOnWriteArrayList<>();
     private final AtomicLong draws;
+    private final PreferenceTracker preference;
 
     public NodeServices(FeatureContext context, CheckRunner runner) {
         this.context = context;
+        this.preference = new PreferenceTracker(context);
         this.catalog = new Catalog(
                 context.loop(),
                 context::poolMillis,
@@ -89,6 +93,9 @@ public final class NodeServices implements Services, Feature {
         for (Event event : events) {
             if (event instanceof Event.MemberEvent about) {
                 catalog.memberChanged(about.member().name(), context.entries());
+                if (about.member().name().equals(context.name())) {
+                    preference.checkTag();
+                }
             }
         }
         onTurnEnd();
@@ -140,21 +147,51 @@ public final class NodeServices implements Services, Feature {
 
     @Override
     public Optional<ServiceInstance> random(String name) {
-        return listing(name).at(Prng.mix(draws.incrementAndGet()));
+        return drawZone(name).at(Prng.mix(draws.incrementAndGet()));
     }
 
     @Override
     public Optional<ServiceInstance> roundRobin(String name) {
-        return listing(name).next();
+        ZonePreference preferred = preference.current();
+        return (preferred == null
+                        ? listing(name)
+                        : listing(name).zones(preferred).next())
+                .next();
+    }
+
+    @Override
+    public void prefer(Prefer scope) {
+        preference.prefer(requireNonNull(scope, "scope is null"));
+    }
+
+    @Override
+    public List<ServiceInstance> candidates(String name) {
+        return drawZone(name).healthy();
+    }
+
+    private Listing drawZone(String name) {
+        ZonePreference preferred = preference.current();
+        return preferred == null
+                ? listing(name)
+                : listing(name).zones(preferred).at(Prng.mix(draws.incrementAndGet()));
+    }
+
+    /** Returns the preferred ones of these instances, for a client that keeps one answer for many calls. Any thread. */
+    public List<ServiceInstance> narrow(List<ServiceInstance> healthy) {
+        ZonePreference preferred = preference.current();
+        return preferred == null ? healthy : preferred.narrow(healthy);
     }
 
     @Override
     public CompletableFuture<Optional<ServiceInstance>> nearest(String name) {
         List<ServiceInstance> instances = instances(name);
+        Locality own = preference.own();
+        Comparator<ServiceInstance> byLocality =
+                Comparator.comparingInt(instance -> own.distance(Locality.of(instance.memberTags())));
         return context.promises()
                 .ask((node, now) -> instances.stream()
                         .filter(instance -> instance.weight() > 0)
-                        .min(Comparator.comparingLong(instance -> distance(node, instance.member()))));
+                        .min(byLocality.thenComparingLong(instance -> distance(node, instance.member()))));
     }
 
     private long distance(Node node, String member) {

@@ -3,6 +3,7 @@ package dev.hearsay.node.topic;
 import dev.hearsay.core.membership.Incarnation;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -17,6 +18,9 @@ final class BroadcastTree {
 
     /** Messages within this time share one announcement. A guess. */
     private static final long ANNOUNCE_PAUSE_NANOS = 10_000_000;
+
+    /** The same for backups, whose announcements cross zones and are rarely needed. A guess. */
+    private static final long BACKUP_PAUSE_NANOS = 1_000_000_000;
 
     /** How much younger than it is a message may look, after it has waited in the socket of a paused process. */
     private static final long MAX_HIDDEN_AGE_NANOS = 600_000_000_000L;
@@ -39,6 +43,7 @@ final class BroadcastTree {
 
     private long lastPublished;
     private boolean announcePaused;
+    private boolean backupsDue;
     private boolean retired;
     private boolean closed;
     private boolean flowing;
@@ -245,11 +250,27 @@ final class BroadcastTree {
     }
 
     void announceNews() {
+        List<String> backups = topic.backups();
         for (String member : topic.neighbors()) {
-            if (concerns(member)) {
+            if (concerns(member) && !backups.contains(member)) {
                 edge(member).announceNews();
             }
         }
+        if (!backupsDue && !backups.isEmpty()) {
+            backupsDue = true;
+            context.loop().schedule(this::announceToBackups, BACKUP_PAUSE_NANOS);
+        }
+    }
+
+    private void announceToBackups() {
+        backupsDue = false;
+        topic.backups().stream()
+                .filter(this::concerns)
+                .forEach(member -> edge(member).announceNews());
+    }
+
+    boolean isDetour(Edge edge) {
+        return topic.isDetour(edge.member(), id);
     }
 
     /** A retired stream concerns those that may have missed its end. Telling later subscribers would keep it for ever. */

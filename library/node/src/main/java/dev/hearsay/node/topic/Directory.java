@@ -9,6 +9,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.Locality;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.Members;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -86,6 +87,11 @@ public final class Directory {
         return member == null ? 0 : member.incarnation();
     }
 
+    Locality locality(String name) {
+        Member member = loop.member(name);
+        return member == null ? Locality.UNKNOWN : Locality.announced(member.meta());
+    }
+
     /** A damped member that answers counts, because it does not know that it is damped. */
     boolean live(String name) {
         Member member = loop.member(name);
@@ -93,7 +99,8 @@ public final class Directory {
     }
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
-    @Nullable Bytes subscription(String member, String topic) {
+    @Nullable
+    Bytes subscription(String member, String topic) {
         Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), poolMillis());
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null

@@ -48,7 +48,7 @@ final class LocalTopic {
 
     private final TopicContext context;
     private final String name;
-    private final Overlay overlay;
+    private final ZoneOverlay overlay;
     private final Confirmations confirmations;
     private final Map<String, Bytes> subscribers = new HashMap<>();
     private final NavigableMap<StreamId, BroadcastTree> trees = new TreeMap<>();
@@ -63,7 +63,7 @@ final class LocalTopic {
     LocalTopic(TopicContext context, String name, Duration timeout) {
         this.context = context;
         this.name = name;
-        this.overlay = new Overlay(name, context.directory().self());
+        this.overlay = new ZoneOverlay(name, context.directory().self());
         this.confirmations = new Confirmations(context.loop(), name, timeout);
     }
 
@@ -79,6 +79,18 @@ final class LocalTopic {
         return overlay.neighbors();
     }
 
+    List<String> backups() {
+        return overlay.backups();
+    }
+
+    boolean isDetour(String member, StreamId stream) {
+        return overlay.isDetour(member, stream.publisher(), context.directory()::locality);
+    }
+
+    private void placeSelf(boolean subscribes) {
+        overlay.placeSelf(context.directory().locality(context.directory().self()), subscribes);
+    }
+
     Collection<BroadcastTree> trees() {
         return trees.values();
     }
@@ -91,7 +103,8 @@ final class LocalTopic {
         return tree == own;
     }
 
-    @Nullable BroadcastTree lastDelivered(String publisher) {
+    @Nullable
+    BroadcastTree lastDelivered(String publisher) {
         return lastDelivered.get(publisher);
     }
 
@@ -138,6 +151,7 @@ final class LocalTopic {
         if (followers.isEmpty()) {
             subscribedAt = time;
             context.directory().declare(name, true);
+            placeSelf(true);
             neighbors().forEach(context.scheduler()::prepare);
         }
         Follower follower = new Follower(inbox, history, new HashMap<>(), new HashSet<>());
@@ -161,6 +175,7 @@ final class LocalTopic {
         followers.removeIf(follower -> follower.inbox == inbox);
         if (followers.isEmpty()) {
             context.directory().declare(name, false);
+            placeSelf(false);
             trees().stream().filter(tree -> tree != own).toList().forEach(this::forget);
         }
     }
@@ -218,6 +233,7 @@ final class LocalTopic {
     void refresh(Collection<String> members) {
         Directory directory = context.directory();
         List<String> formerNeighbors = neighbors();
+        placeSelf(!followers.isEmpty());
         for (String member : members) {
             if (member.equals(directory.self())) {
                 continue;
@@ -227,8 +243,8 @@ final class LocalTopic {
             boolean changed = !Objects.equals(before, subscription);
             if (changed && subscription == null) {
                 overlay.remove(member);
-            } else if (changed) {
-                overlay.add(member);
+            } else if (subscription != null) {
+                overlay.add(member, directory.locality(member));
             }
             boolean gone = !directory.live(member);
             for (BroadcastTree tree : trees()) {

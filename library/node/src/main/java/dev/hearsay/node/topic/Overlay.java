@@ -54,11 +54,15 @@ final class Overlay {
         return neighbors;
     }
 
+    List<String> successors() {
+        return ring.stream().limit(SUCCESSORS).map(Place::member).toList();
+    }
+
     private Place place(String member) {
         return new Place((hash(member) - origin) & Long.MAX_VALUE, member);
     }
 
-    private long hash(String member) {
+    long hash(String member) {
         long hash = salt;
         for (int i = 0; i < member.length(); i++) {
             hash = Prng.mix(hash + member.charAt(i));

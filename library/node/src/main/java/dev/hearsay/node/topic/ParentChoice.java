@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A parent that lacks a message is replaced after a few round trips, which rarely costs anything. One that is
  * sending it gets more time, because replacing it costs a second copy.
+ *
+ * <p>A {@linkplain ZoneOverlay detour} through another zone is the last resort. It is given up now and then, because the
+ * members of the own zone may all follow this node, and would never be ahead of it.
  */
 final class ParentChoice {
     /** How long a parent may lack a message, besides two round trips. A guess: a few pauses between announcements. */
@@ -18,6 +21,12 @@ final class ParentChoice {
 
     /** How far that time grows on a slow link. A guess: the largest message at about 300 kbit/s. */
     private static final long MAX_TRANSFER_NANOS = 30_000_000_000L;
+
+    /** How long the own zone may lack a message before a detour. A guess: a graft between continents. */
+    private static final long DETOUR_AFTER_NANOS = 500_000_000;
+
+    /** How long a detour lasts. By then a hung entry has been declared failed, and replaced. */
+    private static final long DETOUR_NANOS = 10_000_000_000L;
 
     private static final Comparator<Edge> BEST_FIRST = Comparator.comparing(Edge::stale)
             .thenComparingLong(Edge::shortfall)
@@ -31,6 +40,7 @@ final class ParentChoice {
      * GRAFTED  to PUSHING   the parent answers the graft
      * either   to GRAFTED   another member stays ahead for too long, or holds what the parent would skip
      * either   to NONE      the parent says that it does not push, is lost, or must wait for an earlier session
+     * PUSHING  to NONE      a detour has had its time
      * </pre>
      */
     private enum State {
@@ -86,7 +96,7 @@ final class ParentChoice {
 
     /** Turns to a member that holds more of what the parent would skip. Returns false if there is none. */
     boolean avoidGap(Edge current) {
-        Edge other = bestOther();
+        Edge other = bestOther(true);
         if (other == null || other.stale() || other.shortfall() >= current.shortfall()) {
             return false;
         }
@@ -101,7 +111,8 @@ final class ParentChoice {
             target = 0;
             allowTransfer(Math.max(3 * (now - behindSince), transferNanos - transferNanos / 8));
         }
-        Edge other = bestOther();
+        endDetour(now);
+        Edge other = bestOther(true);
         if (other == null && state == State.GRAFTED) {
             other = parent; // The graft may need repeating.
         }
@@ -114,12 +125,24 @@ final class ParentChoice {
             behindSince = now;
         }
         // Otherwise the timer leaves time for a better offer, or for news of the earlier session.
-        if (state == State.NONE && other.shortfall() == 0 && !tree.followsEarlierSession()) {
-            graft(other);
+        Edge first = state == State.NONE ? bestOther(false) : null;
+        if (first != null && first.shortfall() == 0 && !tree.followsEarlierSession()) {
+            graft(first);
         }
         if (!timerSet) {
             timerSet = true;
             context.loop().schedule(this::onTimer, silenceNanos / 2);
+        }
+    }
+
+    private void endDetour(long now) {
+        if (parent != null
+                && state == State.PUSHING
+                && !parent.ahead()
+                && now - graftedAt >= DETOUR_NANOS
+                && tree.isDetour(parent)) {
+            parent.prune();
+            forget(parent);
         }
     }
 
@@ -128,7 +151,7 @@ final class ParentChoice {
         if (context.loop().stopped()) {
             return;
         }
-        Edge other = bestOther();
+        Edge other = bestOther(context.now() - behindSince >= DETOUR_AFTER_NANOS);
         Edge candidate = other == null && state == State.GRAFTED ? parent : other;
         boolean sending = parent != null && (parent.ahead() || state == State.GRAFTED) && parent.theirNext() > 0;
         boolean overdue = behind() && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
@@ -150,10 +173,13 @@ final class ParentChoice {
         transferNanos = Math.max(MIN_TRANSFER_NANOS, Math.min(MAX_TRANSFER_NANOS, nanos));
     }
 
-    private @Nullable Edge bestOther() {
+    private @Nullable Edge bestOther(boolean detours) {
         Edge best = null;
         for (Edge edge : tree.edges()) {
-            if (!is(edge) && edge.ahead() && (best == null || BEST_FIRST.compare(edge, best) < 0)) {
+            if (!is(edge)
+                    && edge.ahead()
+                    && (detours || !tree.isDetour(edge))
+                    && (best == null || BEST_FIRST.compare(edge, best) < 0)) {
                 best = edge;
             }
         }

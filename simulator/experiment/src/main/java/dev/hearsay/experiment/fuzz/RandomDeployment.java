@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.fuzz;
 
+import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.experiment.workload.Disturbance;
@@ -34,6 +35,7 @@ final class RandomDeployment {
         Map<String, Object> cluster = ScenarioTree.section(root, "cluster");
         cluster.put("members", members + "");
         cluster.put("start", "join");
+        drawZones(new Dice(Prng.mix(number ^ "zones".hashCode())), members, cluster);
         boolean stores = tempo == Tempo.SECONDS || dice.chance(75);
         if (stores) {
             cluster.put("stores", dice.chance(60) ? "all" : "n0..n" + dice.between(0, members - 1));
@@ -60,6 +62,15 @@ final class RandomDeployment {
         }
         ConvergenceBound.write(ScenarioFile.read("random", tree.text()), root);
         return tree.text();
+    }
+
+    private static void drawZones(Dice dice, int members, Map<String, Object> cluster) {
+        int left = dice.chance(40) ? members : 0;
+        for (char name = 'a'; left > 0; name++) {
+            int size = dice.between(1, Math.min(left, members - 1));
+            ScenarioTree.section(cluster, "zones").put(String.valueOf(name), size + "");
+            left -= size;
+        }
     }
 
     private static Tempo tempo(Dice dice, List<WorkloadType> workloads) {

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -74,7 +75,11 @@ final class LibraryProcesses implements Processes {
                     .toList();
         });
         plans.stream().map(plan -> plan.maxLeaseTerm()).max(Duration::compareTo).ifPresent(builder::maxLeaseTerm);
-        scenario.network().zones(members).ifPresent(builder::zones);
+        scenario.network()
+                .zones(members)
+                .ifPresent(zones -> builder.zones(zones)
+                        .tags(machine -> Map.of(
+                                "zone", members.zones().get(zones.of(machine)).name())));
         this.fixture = (members.start() == Members.Start.TOGETHER ? builder.together() : builder).start();
         this.contacts = new Contacts(fixture);
         fixture.simulation().listen(contacts);

@@ -133,6 +133,10 @@ public record Metric(String name, Unit unit, Better better, String meaning) {
         table.add(lower("packets", Unit.PER_SECOND, "packets that a member sends"));
         table.add(lower("bytes", Unit.BYTES_PER_SECOND, "UDP payload that a member sends, on average"));
         table.add(lower("bytes-busiest", Unit.BYTES_PER_SECOND, "the same for the busiest member"));
+        table.add(lower(
+                "bytes-between-zones",
+                Unit.BYTES_PER_SECOND,
+                "UDP and TCP payload that a member sends to other zones"));
         table.add(lower("bytes-peak", Unit.BYTES_PER_SECOND, "the most that one member sends in one second"));
         table.add(new Metric("packets-lost", Unit.SHARE, Better.NEITHER, "packets that the network lost"));
         table.add(lower("queue-peak", Unit.COUNT, "longest gossip queue of any member"));

@@ -122,6 +122,10 @@ final class Sampler {
         measured.put("bytes", sim.totals().bytes() / time / members);
         measured.put("bytes-busiest", busiest / time);
         measured.put("bytes-peak", peakBytes);
+        long across = sim.nodes().stream().mapToLong(SimNode::bytesToOtherZones).sum();
+        if (across > 0) {
+            measured.put("bytes-between-zones", across / time / members);
+        }
         measured.put("packets", sim.totals().packets() / time / members);
         if (sim.totals().packets() > 0) {
             measured.put(

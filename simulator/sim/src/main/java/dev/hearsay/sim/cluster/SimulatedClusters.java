@@ -320,6 +320,12 @@ public final class SimulatedClusters {
         return note(node, "connections dropped");
     }
 
+    /** Makes further calls of the machine's seed sources take this long, as with a slow or frozen database. Zero restores them. */
+    public SimulatedClusters delaySeedSources(int node, Duration delay) {
+        machine(node).seedSourceDelayNanos = delay.toNanos();
+        return note(node, "seed sources late by " + delay);
+    }
+
     private SimulatedClusters note(int node, String what) {
         timeline.note(simulation.node(node), what);
         return this;

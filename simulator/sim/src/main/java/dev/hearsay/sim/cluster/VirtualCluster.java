@@ -153,6 +153,12 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
     }
 
     @Override
+    protected Runnable callSeedSource(Runnable call) {
+        process.later(process.machine().seedSourceDelayNanos, call);
+        return () -> {};
+    }
+
+    @Override
     protected CheckRunner checkRunner() {
         return (target, timeout) -> CompletableFuture.completedFuture(
                 new CheckRunner.Result(HealthStatus.PASSING, target.type() + " checks are not run in virtual time"));

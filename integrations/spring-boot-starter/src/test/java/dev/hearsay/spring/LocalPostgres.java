@@ -1,0 +1,55 @@
+package dev.hearsay.spring;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Debian's PostgreSQL server on loopback, with its data in a test's folder. */
+final class LocalPostgres {
+    private final Process server;
+    private final int port;
+
+    LocalPostgres(Path folder) throws IOException {
+        File[] versions = new File("/usr/lib/postgresql").listFiles(each -> new File(each, "bin/initdb").exists());
+        assumeTrue(versions != null && versions.length > 0, "the package postgresql is not installed");
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        List<String> command = new ArrayList<>();
+        if (System.getProperty("user.name").equals("root")) {
+            // PostgreSQL refuses to run as root.
+            Files.setOwner(
+                    folder,
+                    folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+            command.addAll(List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"));
+        }
+        command.addAll(List.of(
+                "sh",
+                "-c",
+                "$0/bin/initdb -N -U postgres --no-locale -E UTF8 data && exec $0/bin/postgres -D data -h 127.0.0.1 -k '' -F -p "
+                        + port,
+                versions[0].toString()));
+        server = new ProcessBuilder(command)
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(folder.resolve("postgres.log").toFile())
+                .start();
+    }
+
+    String url() {
+        return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=postgres";
+    }
+
+    /** Returns once all clients have disconnected, and the server has ended. */
+    void stop() throws InterruptedException {
+        server.destroy();
+        server.waitFor();
+    }
+}

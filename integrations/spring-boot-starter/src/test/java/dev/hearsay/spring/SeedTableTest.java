@@ -1,0 +1,70 @@
+package dev.hearsay.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.spring.join.FirstJoin;
+import java.time.Duration;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
+import org.springframework.boot.autoconfigure.sql.init.SqlInitializationAutoConfiguration;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
+/** {@code hearsay.seeds=jdbc} with HikariCP and H2. */
+class SeedTableTest {
+    static final String KEY = "T9jncgl9mbLus+baTTa7q7nPSUrXwbDi2dhbtqir37s=";
+
+    private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    private final ApplicationContextRunner plain = Contexts.runner(
+                    DataSourceAutoConfiguration.class, SqlInitializationAutoConfiguration.class)
+            .withPropertyValues("hearsay.seeds=JDBC", "hearsay.join-timeout=10m", "spring.datasource.url=" + url);
+    private final ApplicationContextRunner later = plain.withPropertyValues("hearsay.encrypt=" + KEY);
+    private final ApplicationContextRunner first =
+            later.withPropertyValues("spring.sql.init.schema-locations=classpath:seed-table.sql");
+
+    @Test
+    void two_properties_and_a_table_make_a_cluster() {
+        first.run(one -> later.run(
+                other -> assertThat(other.getBean(Cluster.class).members()).hasSize(2)));
+    }
+
+    @Test
+    void a_join_in_a_constructor_comes_after_the_schema() {
+        first.withBean(EarlyJoiner.class)
+                .run(context -> assertThat(context.getBean(Cluster.class).stats())
+                        .containsEntry("hearsay.seed_source_failures", "0"));
+    }
+
+    static class EarlyJoiner {
+        EarlyJoiner(FirstJoin join) {
+            join.begin().join();
+        }
+    }
+
+    @Test
+    void the_row_is_deleted_before_a_younger_data_source_closes() {
+        first.withBean("leave", HearsayCustomizer.class, () -> builder -> builder.leaveOnClose(Duration.ofMinutes(1)))
+                .withBean(EarlyJoiner.class)
+                .run(context -> assertThat(rows()).isOne());
+        assertThat(rows()).isZero();
+    }
+
+    @Test
+    void a_missing_key_or_data_source_ends_the_start() {
+        plain.run(context -> assertThat(context).getFailure().hasStackTraceContaining("need encryption"));
+        Contexts.runner()
+                .withPropertyValues("hearsay.seeds=jdbc")
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("write jdbc:7946"));
+        Contexts.runner()
+                .withPropertyValues("hearsay.seeds=" + url)
+                .run(context -> assertThat(context).getFailure().hasStackTraceContaining("spring.datasource.url"));
+    }
+
+    private Integer rows() {
+        return new JdbcTemplate(new DriverManagerDataSource(url, "sa", ""))
+                .queryForObject("SELECT COUNT(*) FROM hearsay_seeds", Integer.class);
+    }
+}

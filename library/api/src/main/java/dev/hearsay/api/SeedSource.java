@@ -1,0 +1,35 @@
+package dev.hearsay.api;
+
+import java.util.List;
+
+/**
+ * Finds seeds where members have neither fixed addresses nor a name in DNS. A source is a hint: it never decides who is
+ * alive. Its {@code toString()} names it in warnings, and must hold no secret.
+ *
+ * <p>A node calls a source in each round of its {@linkplain Pool#seeds search}, one call at a time, on a thread that may
+ * block. It interrupts a call after 10 s. After a failure it keeps the last answer, and has the condition
+ * {@code seed_source_failing}.
+ */
+@FunctionalInterface
+public interface SeedSource {
+    /**
+     * Returns at most 1,024 seeds, best first, in the forms of {@link Cluster#join(java.util.Collection)}. A source that
+     * announces members must do so before it reads. Of two members that start together, one then finds the other.
+     *
+     * @param self this member, whose address may change between calls
+     * @throws Exception if the seeds are unknown. An empty list means that this member may begin the cluster
+     */
+    List<String> seeds(ClusterMember self) throws Exception;
+
+    /**
+     * Takes the announcement back, because the member has left or uses other sources. A leave waits a second for it.
+     *
+     * @throws Exception if that fails, which the node logs
+     */
+    default void withdraw(ClusterMember self) throws Exception {}
+
+    /** Returns whether a node without encryption must refuse this source, because it may name another environment's members. */
+    default boolean requiresEncryption() {
+        return false;
+    }
+}

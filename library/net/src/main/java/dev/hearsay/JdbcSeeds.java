@@ -1,0 +1,215 @@
+package dev.hearsay;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.SeedSource;
+import dev.hearsay.api.Seeds;
+import dev.hearsay.core.Address;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets members meet through the table {@code hearsay_seeds} in PostgreSQL, MariaDB or H2. The application creates it;
+ * docs/seeds.md has the statement. Each node needs its own instance, and encryption.
+ *
+ * <p>In each round a member renews its row, commits, and then reads the newest rows. It borrows a connection only for
+ * that. Times come from the database's clock.
+ *
+ * <p>An old row does not prove that its member is gone: after an outage of the database, all rows are old. So a row is a
+ * seed until it is deleted, and a member deletes old rows only after their members have had time to renew them.
+ */
+public final class JdbcSeeds implements SeedSource {
+    /** As many as of one DNS name. One live member is enough. */
+    private static final int MAX_ROWS = 32;
+
+    private static final int MAX_POOL_CHARS = 255;
+
+    /** The database ends a statement that waits for a lock. Both timeouts are below the node's deadline. */
+    private static final int STATEMENT_SECONDS = 5;
+
+    /** The driver gives up on a frozen database. An interrupt would not end its read. */
+    private static final int NETWORK_MILLIS = 8_000;
+
+    /** Every live member renews its row within this time, if the database works. */
+    private static final Duration RENEWAL = Seeds.IN_COMPANY.multipliedBy(2);
+
+    /** The SQL states of a missing table. */
+    private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+
+    private static final String IS_OLD = "seen_at < CURRENT_TIMESTAMP - INTERVAL '5' MINUTE";
+    private static final String RENEW =
+            "UPDATE hearsay_seeds SET member_name = ?, seen_at = CURRENT_TIMESTAMP(3) WHERE pool = ? AND address = ?";
+    private static final String INSERT =
+            "INSERT INTO hearsay_seeds (member_name, pool, address, seen_at) VALUES (?, ?, ?, CURRENT_TIMESTAMP(3))";
+    private static final String DELETE = "DELETE FROM hearsay_seeds WHERE member_name = ? AND pool = ? AND address = ?";
+    private static final String DELETE_OLD = "DELETE FROM hearsay_seeds WHERE pool = ? AND " + IS_OLD;
+    private static final String READ =
+            "SELECT address, " + IS_OLD + " FROM hearsay_seeds WHERE pool = ? ORDER BY seen_at DESC LIMIT " + MAX_ROWS;
+
+    private final DataSource database;
+    private final String pool;
+    private final LongSupplier nanoTime;
+
+    /** The address in this member's row. */
+    private @Nullable String announced;
+
+    /** Since when no call has failed. */
+    private @Nullable Long workingSince;
+
+    /** Whether it has deleted old rows once. In a large pool they are not among those that it reads. */
+    private boolean swept;
+
+    private interface Work {
+        void run(Connection connection) throws SQLException;
+    }
+
+    JdbcSeeds(DataSource database, String pool, LongSupplier nanoTime) {
+        this.database = database;
+        this.pool = pool;
+        this.nanoTime = nanoTime;
+    }
+
+    /**
+     * Returns a source that has not touched the database yet.
+     *
+     * @param database the primary, not a replica
+     * @param pool the same for all members that should meet
+     * @throws IllegalArgumentException unless the pool has 1 to 255 characters
+     */
+    public static JdbcSeeds of(DataSource database, String pool) {
+        if (requireNonNull(pool, "pool is null").isBlank() || pool.length() > MAX_POOL_CHARS) {
+            throw new IllegalArgumentException(
+                    "pool is '" + pool + "': must have 1 to " + MAX_POOL_CHARS + " characters");
+        }
+        return new JdbcSeeds(requireNonNull(database, "database is null"), pool, System::nanoTime);
+    }
+
+    @Override
+    public synchronized List<String> seeds(ClusterMember self) throws SQLException {
+        Long since = workingSince;
+        workingSince = null;
+        List<String> seeds = new ArrayList<>();
+        withConnection(connection -> {
+            announce(connection, self);
+            boolean anyOld = read(connection, seeds);
+            if (seeds.size() < MAX_ROWS && !seeds.contains(announced)) {
+                throw new SQLException(
+                        "the row that was just written is missing: read from the primary, not a replica");
+            }
+            if ((anyOld || !swept) && since != null && nanoTime.getAsLong() - since >= RENEWAL.toNanos()) {
+                update(connection, DELETE_OLD, pool);
+                swept = true;
+            }
+        });
+        workingSince = since == null ? nanoTime.getAsLong() : since;
+        return List.copyOf(seeds);
+    }
+
+    @Override
+    public synchronized void withdraw(ClusterMember self) throws SQLException {
+        String address = announced;
+        if (address != null) {
+            withConnection(connection -> update(connection, DELETE, self.name(), pool, address));
+        }
+    }
+
+    /** Returns true, because a dump of production that is restored elsewhere has production's addresses. */
+    @Override
+    public boolean requiresEncryption() {
+        return true;
+    }
+
+    private void announce(Connection connection, ClusterMember self) throws SQLException {
+        String address = Address.of(
+                        self.address().getAddress().getAddress(), self.address().getPort())
+                .toString();
+        if (update(connection, RENEW, self.name(), pool, address) == 0) {
+            try {
+                update(connection, INSERT, self.name(), pool, address);
+            } catch (SQLException e) {
+                // Class 23 has the duplicate key: the address's former process may have written meanwhile.
+                if (!String.valueOf(e.getSQLState()).startsWith("23")
+                        || update(connection, RENEW, self.name(), pool, address) == 0) {
+                    throw e;
+                }
+            }
+        }
+        if (announced != null && !announced.equals(address)) {
+            update(connection, DELETE, self.name(), pool, announced);
+        }
+        announced = address;
+    }
+
+    /** Adds the newest addresses to the list, and returns whether any is old. */
+    private boolean read(Connection connection, List<String> addresses) throws SQLException {
+        boolean anyOld = false;
+        try (PreparedStatement statement = connection.prepareStatement(READ);
+                ResultSet rows = bind(statement, pool).executeQuery()) {
+            while (rows.next()) {
+                addresses.add(rows.getString(1));
+                anyOld |= rows.getBoolean(2);
+            }
+        }
+        return anyOld;
+    }
+
+    private static int update(Connection connection, String sql, String... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            return bind(statement, values).executeUpdate();
+        }
+    }
+
+    private static PreparedStatement bind(PreparedStatement statement, String... values) throws SQLException {
+        statement.setQueryTimeout(STATEMENT_SECONDS);
+        for (int i = 0; i < values.length; i++) {
+            statement.setString(i + 1, values[i]);
+        }
+        return statement;
+    }
+
+    /** Commits each statement, and returns the connection to its pool as it was. */
+    private void withConnection(Work work) throws SQLException {
+        try (Connection connection = database.getConnection()) {
+            int timeout = connection.getNetworkTimeout();
+            boolean autoCommit = connection.getAutoCommit();
+            connection.setNetworkTimeout(Runnable::run, NETWORK_MILLIS);
+            try {
+                connection.setAutoCommit(true);
+                work.run(connection);
+            } catch (SQLException e) {
+                if (NO_TABLE.contains(String.valueOf(e.getSQLState()))) {
+                    throw new SQLException(
+                            "the table is missing. Create it with: " + definition(connection), e.getSQLState(), e);
+                }
+                throw e;
+            } finally {
+                if (!connection.isClosed()) {
+                    connection.setAutoCommit(autoCommit);
+                    connection.setNetworkTimeout(Runnable::run, timeout);
+                }
+            }
+        }
+    }
+
+    private static String definition(Connection connection) throws SQLException {
+        boolean alwaysUtc = connection.getMetaData().getDatabaseProductName().matches("MariaDB|MySQL");
+        return "CREATE TABLE hearsay_seeds (pool VARCHAR(255) NOT NULL, address VARCHAR(64) NOT NULL,"
+                + " member_name VARCHAR(255) NOT NULL, seen_at TIMESTAMP(3)" + (alwaysUtc ? "" : " WITH TIME ZONE")
+                + " NOT NULL, PRIMARY KEY (pool, address));";
+    }
+
+    @Override
+    public String toString() {
+        return "the table hearsay_seeds";
+    }
+}

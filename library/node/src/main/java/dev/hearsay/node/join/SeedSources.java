@@ -1,0 +1,91 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.api.SeedSource;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/** A node's seed sources, and the condition that reports their failures. On the loop, unless stated otherwise. */
+final class SeedSources {
+    /** An announcement that stays costs a newcomer one attempt, so a leave does not wait long. */
+    private static final Duration WITHDRAWAL = Duration.ofSeconds(1);
+
+    private final NodeLoop loop;
+    private final SourceRunner runner;
+    private final int port;
+    private final AtomicLong failures = new AtomicLong();
+    private volatile List<SourceCaller> callers = List.of();
+
+    SeedSources(NodeLoop loop, SourceRunner runner, int port) {
+        this.loop = loop;
+        this.runner = runner;
+        this.port = port;
+    }
+
+    /** Any thread. */
+    List<SourceCaller> callers() {
+        return callers;
+    }
+
+    /** Uses these sources, and withdraws from the others. Completes on the loop, within {@link #WITHDRAWAL}. */
+    CompletableFuture<Void> replace(List<SeedSource> sources) {
+        List<SourceCaller> dropped = callers.stream()
+                .filter(caller -> !sources.contains(caller.source()))
+                .toList();
+        callers = sources.stream().distinct().map(this::callerOf).toList();
+        CompletableFuture<Void> withdrawn = CompletableFuture.allOf(
+                dropped.stream().map(SourceCaller::withdraw).toArray(CompletableFuture<?>[]::new));
+        if (!dropped.isEmpty()) {
+            report();
+            loop.schedule(
+                    () -> {
+                        dropped.forEach(SourceCaller::interrupt);
+                        withdrawn.complete(null);
+                    },
+                    WITHDRAWAL.toNanos());
+        }
+        return withdrawn;
+    }
+
+    private SourceCaller callerOf(SeedSource source) {
+        return callers.stream()
+                .filter(caller -> caller.source().equals(source))
+                .findFirst()
+                .orElseGet(() -> new SourceCaller(source, loop, runner, port, this::onOutcome));
+    }
+
+    private void onOutcome(SourceCaller caller) {
+        if (!caller.failure().isEmpty()) {
+            failures.incrementAndGet();
+        }
+        report();
+    }
+
+    private void report() {
+        String detail = callers.stream()
+                .filter(caller -> !caller.failure().isEmpty())
+                .map(caller -> "gets no seeds from " + caller.name() + " (" + caller.failure() + ")")
+                .collect(Collectors.joining(", and "));
+        if (detail.isEmpty()) {
+            loop.conditions().clear(ConditionKind.SEED_SOURCE_FAILING);
+        } else {
+            loop.conditions()
+                    .raise(
+                            ConditionKind.SEED_SOURCE_FAILING,
+                            detail,
+                            "repair the source. The node keeps asking, and members that have met are not affected");
+        }
+    }
+
+    /** Any thread. */
+    void addFigures(Map<String, Object> figures) {
+        if (!callers.isEmpty()) {
+            figures.put("hearsay.seed_source_failures", failures.get());
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package dev.hearsay.node.join;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.SeedSource;
+import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.text.Durations;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Calls one seed source, one call at a time, and keeps its last answer. A call that ignores its interrupt is never
+ * followed by a second one, so a frozen database holds one thread. On the loop.
+ */
+final class SourceCaller {
+    /** As long as a silent seed takes. */
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    private static final Logger log = LoggerFactory.getLogger(SourceCaller.class);
+
+    private final SeedSource source;
+    private final String name;
+    private final NodeLoop loop;
+    private final SourceRunner runner;
+    private final int port;
+    private final Consumer<SourceCaller> onOutcome;
+
+    /** Completes when the latest call has returned. */
+    private CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
+
+    /** Completes when it has returned or passed its deadline. */
+    private CompletableFuture<Void> settled = returned;
+
+    private Runnable interrupt = () -> {};
+    private @Nullable List<Seed> answer;
+    private String failure = "";
+
+    SourceCaller(SeedSource source, NodeLoop loop, SourceRunner runner, int port, Consumer<SourceCaller> onOutcome) {
+        this.source = source;
+        this.name = source.toString();
+        this.loop = loop;
+        this.runner = runner;
+        this.port = port;
+        this.onOutcome = onOutcome;
+    }
+
+    SeedSource source() {
+        return source;
+    }
+
+    String name() {
+        return name;
+    }
+
+    /** Returns the last good answer, or null if there has been none. */
+    @Nullable
+    List<Seed> answer() {
+        return answer;
+    }
+
+    /** Returns why the last call failed; empty if it did not. */
+    String failure() {
+        return failure;
+    }
+
+    /** Calls the source, unless a call is running. Completes on the loop, by that call's deadline. */
+    CompletableFuture<Void> refresh() {
+        if (returned.isDone()) {
+            returned = new CompletableFuture<>();
+            settled = new CompletableFuture<>();
+            ClusterMember self = self();
+            Runnable cancelDeadline = loop.schedule(this::onDeadline, DEADLINE.toNanos());
+            interrupt = runner.start(() -> {
+                Runnable outcome = call(self);
+                loop.command(() -> {
+                    cancelDeadline.run();
+                    outcome.run();
+                    returned.complete(null);
+                });
+            });
+        }
+        return settled;
+    }
+
+    /** Blocks, away from the loop. Returns the action that records the outcome on the loop. */
+    private Runnable call(ClusterMember self) {
+        try {
+            List<Seed> found = Seed.parse(requireNonNull(source.seeds(self), "it has returned null"), port);
+            return () -> {
+                answer = found;
+                settle("");
+            };
+        } catch (Exception | Error e) {
+            String message = e.getMessage();
+            return () -> settle(message == null || message.isBlank() ? e.toString() : message);
+        }
+    }
+
+    private void onDeadline() {
+        if (!loop.stopped()) {
+            interrupt();
+            settle("no answer within " + Durations.text(DEADLINE));
+        }
+    }
+
+    private void settle(String problem) {
+        if (!settled.isDone()) {
+            failure = problem;
+            onOutcome.accept(this);
+            settled.complete(null);
+        }
+    }
+
+    /** Withdraws this member after the running call, which could announce it again. Completes on the loop. */
+    CompletableFuture<Void> withdraw() {
+        ClusterMember self = self();
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        var unused = returned.thenRun(() -> interrupt = runner.start(() -> {
+            try {
+                source.withdraw(self);
+            } catch (Exception e) {
+                log.info("node '{}' stays listed in {}: {}", self.name(), name, e.toString());
+            }
+            loop.command(() -> done.complete(null));
+        }));
+        return done;
+    }
+
+    void interrupt() {
+        interrupt.run();
+    }
+
+    private ClusterMember self() {
+        return ApiConversion.toApi(loop.snapshot().self());
+    }
+}

@@ -1,0 +1,54 @@
+package dev.hearsay.node.runtime;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.wire.Tags;
+import dev.hearsay.wire.Trailer;
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * Where a member runs, by its tags in lower case. Zones of one name in two regions differ.
+ *
+ * @param region empty without the tag
+ * @param zone empty without the tag
+ */
+public record Locality(String region, String zone) implements Comparable<Locality> {
+    public static final String ZONE_TAG = "zone";
+    public static final String REGION_TAG = "region";
+    public static final Locality UNKNOWN = new Locality("", "");
+
+    public static Locality of(Map<String, String> tags) {
+        return new Locality(tag(tags, REGION_TAG), tag(tags, ZONE_TAG));
+    }
+
+    private static String tag(Map<String, String> tags, String key) {
+        return tags.getOrDefault(key, "").strip().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the locality that a member's topics follow. Releases before 0.4 follow none, and announce no process id. */
+    public static Locality announced(Bytes meta) {
+        return Trailer.process(meta) != 0 ? of(Tags.decode(meta)) : UNKNOWN;
+    }
+
+    public boolean isKnown() {
+        return !equals(UNKNOWN);
+    }
+
+    /** Returns 0 for this zone, 1 for this region, and 2 beyond. From an unknown locality, all are 0. */
+    public int distance(Locality other) {
+        if (!isKnown()) {
+            return 0;
+        }
+        return !region.equals(other.region) ? 2 : zone.isEmpty() || zone.equals(other.zone) ? 0 : 1;
+    }
+
+    @Override
+    public int compareTo(Locality other) {
+        return region.equals(other.region) ? zone.compareTo(other.zone) : region.compareTo(other.region);
+    }
+
+    @Override
+    public String toString() {
+        return region.isEmpty() ? zone : region + "/" + zone;
+    }
+}
