@@ -81,8 +81,11 @@ public enum Setting {
             .example("[192.0.2.11, 192.0.2.12]")),
     REPLAY(onOff("replay_on_join", false).flag("-replay", "Replays recent user events when joining at the start.")),
     RETRY_JOIN(list("retry_join", value -> value.addressesAndCommands(7946))
-            .flag("-retry-join", "ADDR", "A member to join through, retried while the agent runs. May be repeated.")
-            .key("Members to join through, retried while the agent runs.")
+            .flag(
+                    "-retry-join",
+                    "ADDR",
+                    "A member to join through, retried while the agent runs, or exec=COMMAND that prints members. May be repeated.")
+            .key("Members to join through, retried while the agent runs. exec=COMMAND runs a command that prints them.")
             .example("[192.0.2.11, 192.0.2.12]")),
     RETRY_INTERVAL(time("retry_interval", "5s")
             .raisedToOneSecond("RetryInterval")

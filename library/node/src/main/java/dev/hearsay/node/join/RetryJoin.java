@@ -43,6 +43,9 @@ final class RetryJoin {
     /** The pause while a majority of the voters is missing. A lease is promised 10 s after a fault. */
     private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(3);
 
+    /** When gossip about members that started together has died down. A guess. */
+    private static final Duration AFTER_RUSH = Duration.ofMillis(500);
+
     private static final Logger log = LoggerFactory.getLogger(RetryJoin.class);
 
     private final NodeSetup setup;
@@ -60,6 +63,7 @@ final class RetryJoin {
     private long pauseEnds;
     private volatile boolean firstRound;
     private boolean reached;
+    private boolean hadCompany;
 
     /** Whether the last round has raised the condition. */
     private boolean cutOff;
@@ -125,6 +129,10 @@ final class RetryJoin {
 
     /** Shortens the pause if the node has just lost all other members, or a majority of the voters. */
     void onChange() {
+        if (!hadCompany && !sources.callers().isEmpty() && !alone()) {
+            hadCompany = true;
+            loop.schedule(this::compareMembers, AFTER_RUSH.toNanos());
+        }
         if (pause != null && reached && alone() && pauseEnds - loop.nanoTime() > 2 * Seeds.WHILE_ALONE.toNanos()) {
             aloneSince = loop.nanoTime();
             pause(Seeds.WHILE_ALONE);
@@ -133,6 +141,17 @@ final class RetryJoin {
                 && pauseEnds - loop.nanoTime() > 2 * WITHOUT_MAJORITY.toNanos()
                 && setup.voters().lackMajority(loop)) {
             pause(WITHOUT_MAJORITY);
+        }
+    }
+
+    /** A source gives members that start together different seeds, so no seed has met them all, and gossip may miss one. */
+    private void compareMembers() {
+        List<Member> others = loop.snapshot().members().stream()
+                .filter(member -> member.state().live() && !member.name().equals(name))
+                .toList();
+        if (!loop.stopped() && !gone() && !others.isEmpty()) {
+            loop.rejoin(
+                    others.get(Math.floorMod(random.nextInt(), others.size())).address(), true, outcome -> {});
         }
     }
 
