@@ -1,12 +1,13 @@
 package dev.hearsay;
 
-import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.net.Await;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -50,10 +51,12 @@ class JdbcSeedsTest {
     void membersMeetAndALeaveDeletesItsRow() throws SQLException {
         Cluster one = start(builder("one").encrypt(KEY).seedSource(JdbcSeeds.of(database, "shop")));
         Cluster other = start(builder("other").encrypt(KEY).seedSource(JdbcSeeds.of(database, "shop")));
-        await().atMost(Duration.ofMinutes(1)).until(() -> one.members().size() == 2);
+        Await.until("they have met", () -> one.members().size() == 2);
         other.leave().join();
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> Set.copyOf(table.seeds(self)).equals(Set.of(address(self), address(one.self()))));
+        Await.until(
+                "its row is gone",
+                () -> assertDoesNotThrow(() -> Set.copyOf(table.seeds(self)))
+                        .equals(Set.of(address(self), address(one.self()))));
         assertEquals(
                 List.of(address(self)), JdbcSeeds.of(database, "another pool").seeds(self));
     }
