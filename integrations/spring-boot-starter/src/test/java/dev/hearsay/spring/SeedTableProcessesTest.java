@@ -39,7 +39,9 @@ class SeedTableProcessesTest {
 
     @Configuration(proxyBeanMethods = false)
     @ImportAutoConfiguration({HearsayAutoConfiguration.class, DataSourceAutoConfiguration.class})
-    static class Application {
+    static final class Application {
+        private Application() {}
+
         public static void main(String[] arguments) throws IOException {
             try (var context = SpringApplication.run(Application.class, arguments)) {
                 Cluster cluster = context.getBean(Cluster.class);
