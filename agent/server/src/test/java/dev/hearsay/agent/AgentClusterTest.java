@@ -19,7 +19,7 @@ class AgentClusterTest {
                 inherited.add(method.getName());
             }
         }
-        assertEquals(Set.of("member", "phi", "roundTrip"), inherited);
+        assertEquals(Set.of("phi", "roundTrip"), inherited);
     }
 
     private static boolean inherits(Class<?> type, Method method) throws NoSuchMethodException {

@@ -15,9 +15,11 @@ import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.Keys;
 import dev.hearsay.api.MemberlistCluster;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateBackup;
@@ -82,6 +84,7 @@ class NullArgumentsTest {
             KeyringStore.class,
             Cluster.Listener.class,
             QueryListener.class,
+            SeedSource.class,
             StateListener.class);
 
     private static final Set<Class<?>> GIVEN_BY_APPLICATIONS = Set.of(QueryRequest.class, Seeds.class);
@@ -135,6 +138,7 @@ class NullArgumentsTest {
         samples.put(RequestType.class, RequestType.of("r", Codec.TEXT, Codec.TEXT));
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
         samples.put(Seeds.class, Seeds.of());
+        samples.put(Pool.class, Pool.of(cluster));
         samples.put(QueryRequest.class, QueryRequest.named("q"));
         samples.put(QueryListener.class, QueryListener.SILENT);
         samples.put(StateListener.class, (StateListener) change -> {});
