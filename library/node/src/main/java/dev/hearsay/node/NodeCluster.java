@@ -114,8 +114,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         D driver(NodeHost host);
 
         /** Returns the store for shared state, or null for none. Called after {@link #driver}. */
-        @Nullable
-        StateStore store();
+        @Nullable StateStore store();
     }
 
     /** Puts a node together. The driver starts it later. */

@@ -87,8 +87,7 @@ final class Engine {
         return nodes;
     }
 
-    @Nullable
-    Invariants invariants() {
+    @Nullable Invariants invariants() {
         return invariants;
     }
 
@@ -102,8 +101,7 @@ final class Engine {
     }
 
     /** Returns the machine that has the address, or null. */
-    @Nullable
-    SimNode at(Address address) {
+    @Nullable SimNode at(Address address) {
         return addresses.at(address);
     }
 

@@ -203,8 +203,7 @@ public final class SimNode {
         return disk;
     }
 
-    @Nullable
-    SimProcess process() {
+    @Nullable SimProcess process() {
         return process;
     }
 
@@ -233,8 +232,7 @@ public final class SimNode {
         return inbox;
     }
 
-    @Nullable
-    Processor processor() {
+    @Nullable Processor processor() {
         return processor;
     }
 

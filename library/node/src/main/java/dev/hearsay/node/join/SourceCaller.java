@@ -60,8 +60,7 @@ final class SourceCaller {
     }
 
     /** Returns the last good answer, or null if there has been none. */
-    @Nullable
-    List<Seed> answer() {
+    @Nullable List<Seed> answer() {
         return answer;
     }
 

@@ -26,8 +26,7 @@ final class PreferenceTracker {
     }
 
     /** Returns null if all instances are alike. */
-    @Nullable
-    ZonePreference current() {
+    @Nullable ZonePreference current() {
         Prefer wanted = scope;
         if (wanted == Prefer.NONE) {
             return null;

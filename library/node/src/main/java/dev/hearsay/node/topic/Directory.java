@@ -99,8 +99,7 @@ public final class Directory {
     }
 
     /** Returns a value that changes each time the member subscribes anew, or null if it is no live subscriber. */
-    @Nullable
-    Bytes subscription(String member, String topic) {
+    @Nullable Bytes subscription(String member, String topic) {
         Bytes value = Views.fact(entries.get(), member, Bytes.of(PREFIX + topic), poolMillis());
         // A successor without shared state cannot withdraw the facts under its name.
         return value != null

@@ -103,8 +103,7 @@ final class LocalTopic {
         return tree == own;
     }
 
-    @Nullable
-    BroadcastTree lastDelivered(String publisher) {
+    @Nullable BroadcastTree lastDelivered(String publisher) {
         return lastDelivered.get(publisher);
     }
 

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 /** What outlasts the processes of one machine: its store, and the faults that the fixture has put on it. */
 final class Machine {
     /** Null if the machine keeps no shared state. */
-    @Nullable
-    VirtualStore store;
+    @Nullable VirtualStore store;
 
     /** How far its wall clock is ahead. */
     Duration clockError = Duration.ZERO;
