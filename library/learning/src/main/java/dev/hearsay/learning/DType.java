@@ -23,7 +23,7 @@ enum DType {
     F8_E4M3(8, Use.REFUSED),
     F8_E5M2(8, Use.REFUSED),
     F8_E8M0(8, Use.REFUSED),
-    F64(64, Use.REFUSED),
+    F64(64, Use.AVERAGED),
     C64(64, Use.REFUSED);
 
     /** What averaging does with a type. Keeping weights of another floating-point type would stop them from being shared, unnoticed. */
@@ -53,13 +53,19 @@ enum DType {
             bytes.asFloatBuffer().get(to, index, count);
             return;
         }
+        if (this == F64) {
+            for (int i = 0; i < count; i++) {
+                to[index + i] = (float) bytes.getDouble(offset + Double.BYTES * i);
+            }
+            return;
+        }
         for (int i = 0; i < count; i++) {
             short half = bytes.getShort(offset + 2 * i);
             to[index + i] = this == F16 ? Halves.fromF16(half) : Halves.fromBf16(half);
         }
     }
 
-    /** Writes {@code count} elements. Only for the types that are averaged. */
+    /** Writes {@code count} elements. Only for the types that are averaged. An F64 that reads as the new value keeps all its digits. */
     void write(float[] from, int index, byte[] to, int offset, int count) {
         ByteBuffer bytes = ByteBuffer.wrap(to, offset, count * bytes()).order(ByteOrder.LITTLE_ENDIAN);
         if (this == F32) {
@@ -68,7 +74,11 @@ enum DType {
         }
         for (int i = 0; i < count; i++) {
             float value = from[index + i];
-            bytes.putShort(offset + 2 * i, this == F16 ? Halves.toF16(value) : Halves.toBf16(value));
+            if (this != F64) {
+                bytes.putShort(offset + 2 * i, this == F16 ? Halves.toF16(value) : Halves.toBf16(value));
+            } else if ((float) bytes.getDouble(offset + Double.BYTES * i) != value) {
+                bytes.putDouble(offset + Double.BYTES * i, value);
+            }
         }
     }
 }

@@ -16,8 +16,8 @@ final class Download {
     }
 
     static CompletableFuture<Tensors> start(Cluster cluster, String member, String model) {
-        Download download =
-                new Download(new Transfer(cluster, member, Pull.ofFile(model), null), Models.newFuture(cluster));
+        Download download = new Download(
+                new Transfer(cluster, member, Pull.ofFile(model), null, Transfer.WINDOW), Models.newFuture(cluster));
         download.proceed();
         return download.result;
     }

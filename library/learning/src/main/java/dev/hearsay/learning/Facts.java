@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * fields of a word, and malformed facts.
  *
  * <pre>
- * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES     the first two in hexadecimal
- * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...      a fact of the judge, the latest last
+ * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES SAMPLES STAGE   the first two in hexadecimal; 0.3 has only four
+ * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...                  a fact of the judge, the latest last
  * </pre>
  */
 final class Facts {
@@ -53,7 +53,8 @@ final class Facts {
     static CompletableFuture<Void> announce(State state, String model, Version version) {
         HexFormat hex = HexFormat.of();
         String text = hex.toHexDigits(version.layout().hash()) + " " + hex.toHexDigits(version.id()) + " "
-                + version.age() + " " + version.tensors().size();
+                + version.age() + " " + version.tensors().size() + " " + version.samples() + " "
+                + version.stage().name();
         return state.fact(MODEL + model, text.getBytes(UTF_8));
     }
 
@@ -72,7 +73,9 @@ final class Facts {
                             HexFormat.fromHexDigitsToLong(words[0]),
                             HexFormat.fromHexDigitsToLong(words[1]),
                             Long.parseLong(words[2]),
-                            Long.parseLong(words[3]));
+                            Long.parseLong(words[3]),
+                            words.length < 6 ? Offer.UNKNOWN_SAMPLES : Math.max(0, Long.parseLong(words[4])),
+                            words.length < 6 ? Stage.TRAINING : Stage.valueOf(words[5]));
         } catch (IllegalArgumentException malformed) {
             return null;
         }
@@ -94,7 +97,7 @@ final class Facts {
     }
 
     /** Returns all scores of a model, ordered by judge, metric and member. */
-    static List<Score> scores(StateView view, String model) {
+    static List<Score> scores(StateView view, String model, Predicate<String> isLive) {
         String prefix = scorePrefix(model);
         List<Score> scores = new ArrayList<>();
         for (String judge : view.names(StateType.FACT)) {
@@ -102,7 +105,12 @@ final class Facts {
                 int end = key.startsWith(prefix) ? key.indexOf(SEPARATOR, prefix.length()) : -1;
                 List<Score.Point> history = end < 0 ? List.of() : history(value);
                 if (!history.isEmpty()) {
-                    scores.add(new Score(judge, key.substring(end + 1), key.substring(prefix.length(), end), history));
+                    scores.add(new Score(
+                            judge,
+                            isLive.test(judge),
+                            key.substring(end + 1),
+                            key.substring(prefix.length(), end),
+                            history));
                 }
             });
         }

@@ -1,8 +1,9 @@
 package dev.hearsay.learning;
 
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,32 +11,48 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A trainer may post again while a peer is halfway through the previous version. The peer must not get a mixture, and should not have to
  * start over, or a slow link would never finish. So a replaced version stays until all pieces of its transfers have been sent. Readers
- * may vanish without a word, so at most {@link #MAX_REPLACED} versions stay, each until nobody has read it for {@link #MAX_IDLE_POSTS}.
+ * may vanish without a word, so at most {@link #MAX_REPLACED} versions stay, each until nobody has read it for {@link #MAX_IDLE}.
  */
 final class HeldVersions {
     /** Each costs the model's size in memory. */
     static final int MAX_REPLACED = 2;
 
-    /** A guess. */
-    static final int MAX_IDLE_POSTS = 64;
+    /** A guess: a reader asks for a piece this often at 50 kbit/s. */
+    static final Duration MAX_IDLE = Duration.ofMinutes(5);
+
+    /** A guess: a reader asks for a piece this often at 500 kbit/s. */
+    private static final Duration PROBABLY_ABANDONED = Duration.ofSeconds(30);
 
     private final List<Held> replaced = new ArrayList<>();
     private @Nullable Held current;
-    private long posts;
+    private final LongSupplier nanoTime;
+
+    HeldVersions(LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+    }
 
     /**
      * What a member has posted.
      *
      * @param id differs between posts, also across restarts unless the file is the same
      * @param age the samples that it has been trained on
+     * @param samples those of them that this member has contributed
      */
-    record Version(long id, long age, Tensors tensors, Layout layout) {}
+    record Version(long id, long age, long samples, Stage stage, Tensors tensors, Layout layout) {
+        int checksum() {
+            return (int) id;
+        }
+
+        Offer offerOf(String member) {
+            return new Offer(member, layout.hash(), id, age, tensors.size(), samples, stage);
+        }
+    }
 
     private static final class Held {
         final Version version;
         long unsentPieces;
 
-        /** The number of posts at the latest read. */
+        /** The time of the latest read. */
         long lastRead;
 
         Held(Version version) {
@@ -45,16 +62,18 @@ final class HeldVersions {
 
     synchronized void post(Version version) {
         if (current != null && current.unsentPieces > 0) {
-            // At the front, so that among equally busy versions the one whose transfers have just begun is dropped.
-            replaced.add(0, current);
+            replaced.add(current);
         }
         current = new Held(version);
-        posts++;
-        replaced.removeIf(held -> posts - held.lastRead > MAX_IDLE_POSTS);
+        long now = nanoTime.getAsLong();
+        replaced.removeIf(held -> now - held.lastRead > MAX_IDLE.toNanos());
         if (replaced.size() > MAX_REPLACED) {
-            replaced.stream()
-                    .min(Comparator.comparingLong(held -> held.lastRead))
-                    .ifPresent(replaced::remove);
+            // A slow reader has the most to lose, so the version whose transfers have just begun goes, unless another
+            // looks abandoned.
+            replaced.remove(replaced.stream()
+                    .filter(held -> now - held.lastRead > PROBABLY_ABANDONED.toNanos())
+                    .findFirst()
+                    .orElse(replaced.get(MAX_REPLACED)));
         }
     }
 
@@ -109,7 +128,7 @@ final class HeldVersions {
         if (pull.index() < 0 || pull.index() >= pieces) {
             throw new IllegalArgumentException("there is no piece " + pull.index() + " among " + pieces);
         }
-        held.lastRead = posts;
+        held.lastRead = nanoTime.getAsLong();
         held.unsentPieces += (pull.version() == Pull.ANY ? pieces : 0) - 1;
         if (held.unsentPieces <= 0) {
             replaced.remove(held);

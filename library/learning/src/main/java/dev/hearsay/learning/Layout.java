@@ -8,6 +8,8 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 
 /**
  * Sees a model's floating-point values as one vector, cut into blocks. The tensors are taken in the order of their names, so two files
@@ -51,7 +53,7 @@ final class Layout {
             }
         }
         if (blocks.isEmpty()) {
-            throw new IllegalArgumentException("the model has no F32, F16 or BF16 values to average");
+            throw new IllegalArgumentException("the model has no F32, F16, BF16 or F64 values to average");
         }
         hash = hash(header);
     }
@@ -120,12 +122,29 @@ final class Layout {
         }
     }
 
-    /** Throws {@link IllegalArgumentException} if one of a block's values is NaN or infinite. */
-    void checkFinite(int block, float[] values) {
+    /** Rounds a block's values as sending them would. */
+    void round(int block, WirePrecision precision, float[] values) {
+        for (Span span : blocks.get(block)) {
+            if (precision.of(span.tensor.type()) != span.tensor.type()) {
+                for (int i = span.index; i < span.index + span.count; i++) {
+                    values[i] = Halves.fromBf16(Halves.toBf16(values[i]));
+                }
+            }
+        }
+    }
+
+    /** Throws {@link IllegalArgumentException} unless the difference between two models' blocks is finite. */
+    void checkDifference(int block, float[] difference) {
+        check(block, i -> Float.isNaN(difference[i]), i -> "contains NaN");
+        check(block, i -> Float.isInfinite(difference[i]), i -> "has its infinities in other places");
+    }
+
+    /** Throws {@link IllegalArgumentException}, with tensor and cause, at the first index of a block that is wrong. */
+    void check(int block, IntPredicate isWrong, IntFunction<String> cause) {
         for (Span span : blocks.get(block)) {
             for (int i = span.index; i < span.index + span.count; i++) {
-                if (!Float.isFinite(values[i])) {
-                    throw Tensor.invalid(span.tensor.name(), "contains " + values[i] + ": all values must be finite");
+                if (isWrong.test(i)) {
+                    throw Tensor.invalid(span.tensor.name(), cause.apply(i));
                 }
             }
         }

@@ -1,8 +1,12 @@
 package dev.hearsay.learning;
 
+import static java.util.stream.Collectors.joining;
+
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /** The result of {@link SharedModel#merge}: the merged model, and who took part. Immutable. */
 public final class Merge {
@@ -10,8 +14,10 @@ public final class Merge {
     private final long age;
     private final List<String> peers;
     private final SortedMap<String, String> skipped;
+    private final @Nullable String warning;
 
-    Merge(Tensors tensors, long age, List<String> peers, SortedMap<String, String> skipped) {
+    Merge(Tensors tensors, long age, List<String> peers, SortedMap<String, String> skipped, @Nullable String warning) {
+        this.warning = warning;
         this.tensors = tensors;
         this.age = age;
         this.peers = peers.stream().sorted().toList();
@@ -36,6 +42,17 @@ public final class Merge {
     /** Returns members that were considered and left out, each with the cause in words. It need not list all that were passed over. */
     public SortedMap<String, String> skipped() {
         return skipped;
+    }
+
+    /** Returns why this member trains alone, from the third call in a row that has merged nobody. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(warning);
+    }
+
+    static String describe(SortedMap<String, String> skipped) {
+        return skipped.entrySet().stream()
+                .map(entry -> Tensor.printable(entry.getKey()) + ": " + entry.getValue())
+                .collect(joining("; "));
     }
 
     @Override

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.message.Request;
 import java.lang.ref.WeakReference;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * while (training) {
  *     weights = model.average(train(weights), 3000).join();
  * }
+ * weights = model.finish(weights, 0, Duration.ofHours(1), 5).join().tensors();
  * }</pre>
  */
 public final class Models {
@@ -57,6 +60,8 @@ public final class Models {
             }
             Models models = new Models(cluster);
             cluster.onRequest(Pull.TYPE, request -> models.answer(request.payload()));
+            cluster.onRequest(Standing.ASK, request -> models.standing(request, false));
+            cluster.onRequest(Standing.ENLIST, request -> models.standing(request, true));
             OF_NODE.put(cluster, new WeakReference<>(models));
             return models;
         }
@@ -69,7 +74,7 @@ public final class Models {
      * @throws IllegalArgumentException for another name
      */
     public SharedModel model(String name) {
-        return new SharedModel(this, Facts.checkName("model", requireNonNull(name, "name is null")));
+        return new SharedModel(this, Facts.checkName("model", requireNonNull(name, "name is null")), Settings.DEFAULTS);
     }
 
     /** Returns the sorted names of the models that a live member offers, or that have scores. Immutable. */
@@ -77,34 +82,85 @@ public final class Models {
         return List.copyOf(Facts.models(cluster.state().snapshot(), this::isLive));
     }
 
-    private boolean isLive(String member) {
+    boolean isLive(String member) {
         return cluster.member(member)
                 .map(ClusterMember::status)
                 .filter(ClusterMember.Status::live)
                 .isPresent();
     }
 
-    CompletableFuture<Merge> merge(String name, LocalModel.Checked checked, long samples, WirePrecision precision) {
+    CompletableFuture<Merge> merge(
+            String name, LocalModel.Checked checked, long samples, WirePrecision precision, Settings settings) {
         LocalModel model;
         LocalModel.Posted posted;
         // With the lock of withdraw, so that the fact is there exactly if the model is.
         synchronized (this) {
-            if (offered.size() >= MAX_MODELS && !offered.containsKey(name)) {
-                throw new IllegalStateException(
-                        "this member offers " + MAX_MODELS + " models, which is the most: withdraw one");
+            if (!offered.containsKey(name)) {
+                checkNotFinished(name);
             }
-            model = offered.computeIfAbsent(name, absent -> new LocalModel(cluster, name));
-            posted = model.post(checked, samples);
+            model = local(name);
+            posted = model.post(checked, samples, settings.smooth(), Stage.TRAINING);
         }
-        PeerChoice.Chosen chosen = model.peers.choose(posted.version());
-        return new Averaging(cluster, model, posted.version(), precision, chosen)
-                .start(chosen.peers(), posted.listed());
+        Averaging averaging =
+                new Averaging(cluster, model, posted, new Averaging.Method(precision, settings.trust(), false));
+        Runnable start = () -> averaging.start(model.peers.choose(posted.version()));
+        if (settings.pace().isZero()) {
+            start.run();
+        } else {
+            model.pace.await(
+                    () -> new Roster(cluster, name, posted.version()).training,
+                    settings.pace(),
+                    averaging.result,
+                    start);
+        }
+        return averaging.result;
     }
 
-    synchronized CompletableFuture<Void> withdraw(String name) {
-        offered.remove(name);
-        return Facts.withdraw(cluster.state(), name)
-                .thenCombine(scores.withdraw(Facts.scorePrefix(name)), (offer, given) -> offer);
+    /** A member that begins after others have finished belongs to a new run, and must not inherit their model. */
+    private void checkNotFinished(String name) {
+        for (Offer offer : model(name).offers()) {
+            if (offer.stage() == Stage.FINISHED
+                    && !offer.member().equals(cluster.self().name())) {
+                throw new RunFinishedException(name, offer.member(), offer.stage());
+            }
+        }
+    }
+
+    synchronized CompletableFuture<FinalModel> finish(
+            String name, LocalModel.Checked checked, long samples, Finishing.Terms terms) {
+        return local(name).finish(checked, samples, terms);
+    }
+
+    private LocalModel local(String name) {
+        if (offered.size() >= MAX_MODELS && !offered.containsKey(name)) {
+            throw new IllegalStateException(
+                    "this member offers " + MAX_MODELS + " models, which is the most: withdraw one");
+        }
+        return offered.computeIfAbsent(name, absent -> new LocalModel(cluster, name));
+    }
+
+    CompletableFuture<Void> withdraw(String name) {
+        Finishing closing;
+        CompletableFuture<Void> written;
+        synchronized (this) {
+            LocalModel model = offered.remove(name);
+            closing = model == null ? null : model.withdraw();
+            written = Facts.withdraw(cluster.state(), name)
+                    .thenCombine(scores.withdraw(Facts.scorePrefix(name)), (offer, given) -> offer);
+        }
+        if (closing != null) {
+            closing.result.completeExceptionally(new IllegalStateException("model '" + name + "' was withdrawn"));
+        }
+        return written;
+    }
+
+    Optional<FinalModel> finalModel(String name) {
+        return Optional.ofNullable(offered.get(name)).map(LocalModel::finalModel);
+    }
+
+    private Standing standing(Request<String> request, boolean enlists) {
+        LocalModel model = offered.get(request.payload());
+        return model == null ? Standing.ABSENT : model.standing(request.from(), enlists);
     }
 
     /** Returns the offer of this member, or null. */

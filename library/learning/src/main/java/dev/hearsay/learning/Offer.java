@@ -4,19 +4,35 @@ import java.util.HexFormat;
 
 /** What a member has announced about the model that it posted last. Immutable. */
 public final class Offer {
+    /** Release 0.3 announces neither samples nor a stage. */
+    static final long UNKNOWN_SAMPLES = -1;
+
+    final long samples;
     final long layout;
     final long version;
 
     private final String member;
     private final long age;
     private final long size;
+    private final Stage stage;
 
-    Offer(String member, long layout, long version, long age, long size) {
+    Offer(String member, long layout, long version, long age, long size, long samples, Stage stage) {
         this.member = member;
         this.layout = layout;
         this.version = version;
         this.age = age;
         this.size = size;
+        this.samples = samples;
+        this.stage = stage;
+    }
+
+    boolean isOfRelease03() {
+        return samples == UNKNOWN_SAMPLES;
+    }
+
+    /** Returns how far the member is in the run. */
+    public Stage stage() {
+        return stage;
     }
 
     /** Returns the member's name. */

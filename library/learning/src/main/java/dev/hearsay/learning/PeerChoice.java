@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
  * Chooses whose offers a call merges: random members that are alive and announce the same layout. Thread-safe.
  *
  * <p>Two kinds of member are passed over. If a trainer dies and its agent lives on, its last offer would pull everybody back to that
- * point for ever, so one version is merged only a few times. If this member cannot reach another that the rest can, each pull would cost
+ * point for ever, so one version is merged only a few times, unless its trainer has made the closing call.
+ * If this member cannot reach another that the rest can, each pull would cost
  * a timeout, so the other sits out more calls after each failure.
  */
 final class PeerChoice {
@@ -31,7 +32,7 @@ final class PeerChoice {
     /** The fewest among which the median is not an extreme. */
     static final int PEERS = 3;
 
-    /** A guess: enough for a slow trainer to count, and for the last calls of a run to find partners. */
+    /** A guess: enough for a slow trainer to count. */
     static final int MAX_REPEATS = 3;
 
     /** After n failures in a row, a member sits out 2^(n-1) - 1 calls, which is at most 31. */
@@ -40,13 +41,19 @@ final class PeerChoice {
     /** How many members that were passed over a result explains. */
     private static final int MAX_EXPLAINED = 8;
 
+    /** Trainers do not start at the same moment, so the first calls may well find nobody. */
+    private static final int LONELY_CALLS = 3;
+
+    static final String OTHER_LAYOUT = "its tensors have other names, types or shapes";
+
     private final Cluster cluster;
     private final String model;
     private final Map<String, History> histories = new HashMap<>();
     private long calls;
+    private long lonelyCalls;
 
     /** The members to pull from, and why others were passed over. */
-    record Chosen(List<String> peers, SortedMap<String, String> skipped) {}
+    record Chosen(List<Offer> peers, SortedMap<String, String> skipped) {}
 
     private static final class History {
         /** The version that was merged last, and how often. */
@@ -87,22 +94,22 @@ final class PeerChoice {
         SplittableRandom random = new SplittableRandom(new SplittableRandom(own.id()).nextLong() + self.hashCode());
         StateView view = cluster.state().snapshot();
         Chosen chosen = new Chosen(new ArrayList<>(), new TreeMap<>());
-        String unlike = null;
+        Offer unlike = null;
         for (int i = 0; i < members.size() && chosen.peers.size() < PEERS; i++) {
             Collections.swap(members, i, random.nextInt(i, members.size()));
             Offer offer = Facts.offer(view, members.get(i), model);
             String objection = offer == null ? null : objection(offer, own);
             if (offer != null && objection == null) {
-                chosen.peers.add(offer.member());
+                chosen.peers.add(offer);
                 history(offer.member()).chosen = offer.version;
             } else if (offer != null && objection != null && chosen.skipped.size() < MAX_EXPLAINED) {
                 chosen.skipped.put(offer.member(), objection);
-                unlike = offer.layout == own.layout().hash() || isResting(offer.member()) ? unlike : offer.member();
+                unlike = offer.layout == own.layout().hash() || isResting(offer.member()) ? unlike : offer;
             }
         }
         if (chosen.peers.isEmpty() && unlike != null) {
             // Probably a mistake. The member's refusal tells which tensor differs.
-            chosen.skipped.remove(unlike);
+            chosen.skipped.remove(unlike.member());
             chosen.peers.add(unlike);
         }
         return chosen;
@@ -111,10 +118,11 @@ final class PeerChoice {
     private @Nullable String objection(Offer offer, Version own) {
         History history = histories.get(offer.member());
         if (offer.layout != own.layout().hash()) {
-            return "its tensors have other names, types or shapes";
+            return OTHER_LAYOUT;
         }
         // The announcement can lag behind the version that was pulled.
         if (history != null
+                && offer.stage() == Stage.TRAINING
                 && history.repeats >= MAX_REPEATS
                 && (offer.version == history.version || offer.version == history.announced)) {
             return "its model has been merged " + MAX_REPEATS + " times and has not changed";
@@ -143,6 +151,26 @@ final class PeerChoice {
         history.announced = history.chosen;
         history.failures = 0;
         history.warned = false;
+    }
+
+    /** Returns a warning if several calls in a row have merged nobody, and logs the first. */
+    synchronized @Nullable String onCallEnded(List<String> merged, SortedMap<String, String> skipped) {
+        lonelyCalls = merged.isEmpty() ? lonelyCalls + 1 : 0;
+        if (lonelyCalls < LONELY_CALLS) {
+            return null;
+        }
+        boolean alone = cluster.members().stream()
+                        .filter(member -> member.status().live())
+                        .count()
+                < 2;
+        String absence =
+                alone ? "this member is alone in its cluster" : "no other live member offers a model of this name";
+        String warning = "model '" + model + "' has merged nobody for " + LONELY_CALLS + " calls or more: "
+                + (skipped.isEmpty() ? absence : Merge.describe(skipped));
+        if (lonelyCalls == LONELY_CALLS) {
+            log.warn("Training alone: {}", warning);
+        }
+        return warning;
     }
 
     synchronized void onNoAnswer(String member) {

@@ -5,6 +5,7 @@ import java.util.List;
 /** How one member's model did on a judge's data, by one metric. Immutable. */
 public final class Score {
     private final String judge;
+    private final boolean judgeLive;
     private final String member;
     private final String metric;
     private final List<Point> history;
@@ -17,8 +18,9 @@ public final class Score {
      */
     public record Point(long age, double value) {}
 
-    Score(String judge, String member, String metric, List<Point> history) {
+    Score(String judge, boolean judgeLive, String member, String metric, List<Point> history) {
         this.judge = judge;
+        this.judgeLive = judgeLive;
         this.member = member;
         this.metric = metric;
         this.history = history;
@@ -27,6 +29,11 @@ public final class Score {
     /** Returns the name of the member that evaluated the model. */
     public String judge() {
         return judge;
+    }
+
+    /** Returns whether the judge is a live member. A dead judge's score is about an earlier model, so leave it out of a mean. */
+    public boolean isJudgeLive() {
+        return judgeLive;
     }
 
     /** Returns the name of the member whose model was evaluated. */

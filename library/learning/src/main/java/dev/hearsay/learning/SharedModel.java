@@ -5,7 +5,9 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.StateView;
 import dev.hearsay.learning.HeldVersions.Version;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -14,14 +16,56 @@ import java.util.stream.Stream;
  * and merged on the application's executor.
  */
 public final class SharedModel {
+    /** The longest limit of {@link #finish} and {@link #withPace}. */
+    public static final Duration LONGEST_WAIT = Duration.ofDays(30);
+
+    /** The most members whose models make a final model. One of them holds 1 MiB for each meanwhile. */
+    public static final int MAX_FINAL_MEMBERS = 256;
+
     private final Models models;
     private final Cluster cluster;
     private final String name;
+    private final Settings settings;
 
-    SharedModel(Models models, String name) {
+    SharedModel(Models models, String name, Settings settings) {
         this.models = models;
         this.cluster = models.cluster;
         this.name = name;
+        this.settings = settings;
+    }
+
+    /** Returns a view of the same model whose calls have this trust. The default is {@link Trust#SAMPLES}. */
+    public SharedModel withTrust(Trust trust) {
+        return new SharedModel(
+                models, name, new Settings(requireNonNull(trust, "trust is null"), settings.smooth(), settings.pace()));
+    }
+
+    /**
+     * Returns a view of the same model that smooths, or does not, which is the default. With smoothing, {@link #average} keeps a running
+     * mean of the posted copies, and {@link #finish} contributes that mean instead of the last copy. Use it if the members' data differ:
+     * otherwise the final model leans towards those who finish last. The mean takes four bytes for each value.
+     */
+    public SharedModel withSmoothing(boolean smooth) {
+        return new SharedModel(models, name, new Settings(settings.trust(), smooth, settings.pace()));
+    }
+
+    /**
+     * Returns a view of the same model whose {@link #average} first waits until every other trainer has posted since the last call. Use
+     * it if some members would finish long before others, whom their models would then hold back.
+     *
+     * @param limit the longest wait of one call, up to 30 days; zero, the default, for none. A trainer that misses it is not awaited
+     *     again until it posts
+     * @throws IllegalArgumentException if the limit is out of range
+     */
+    public SharedModel withPace(Duration limit) {
+        return new SharedModel(models, name, new Settings(settings.trust(), settings.smooth(), checkLimit(limit)));
+    }
+
+    private static Duration checkLimit(Duration limit) {
+        if (requireNonNull(limit, "limit is null").isNegative() || limit.compareTo(LONGEST_WAIT) > 0) {
+            throw new IllegalArgumentException("limit is " + limit + ": must be from zero to 30 days");
+        }
+        return limit;
     }
 
     /** Returns the model's name. */
@@ -32,14 +76,17 @@ public final class SharedModel {
     /**
      * Offers this member's copy to the others, and averages it with the latest offers of up to three random members.
      *
-     * <p>Each copy counts by its age: the samples that it, and the copies merged into it, have been trained on. Outliers are clipped. F32,
-     * F16 and BF16 tensors are averaged. Integer and Boolean tensors and the metadata come back unchanged. A peer is left out if it has
-     * other tensors, sends a value that is not finite, or is silent for the node's request timeout.
+     * <p>Each copy counts by the samples that its member has reported, and outliers are clipped: see {@link Trust}. F64, F32, F16 and
+     * BF16 tensors are averaged, with the precision of F32. Integer and Boolean tensors and the metadata come back unchanged. A peer is
+     * left out if it has other tensors, NaN, or infinities in other places, or falls silent.
+     *
+     * <p>A copy's age is the number of samples that it, and the copies merged into it, have been trained on.
      *
      * @param samples how many samples the copy has been trained on since the last call; 0 or more
      * @return completes with the model to go on with, which is {@code tensors} if no peer took part
-     * @throws IllegalArgumentException if a tensor has another floating-point type or a value that is not finite, or if names, types or
+     * @throws IllegalArgumentException if a tensor has another floating-point type, NaN or a new infinity, or if names, types or
      *     shapes differ from this member's offer. The message names the tensor, and the offer stays as it was
+     * @throws RunFinishedException if this member has called {@link #finish}, or begins after another has finished
      * @throws IllegalStateException if this member offers 64 other models
      */
     public CompletableFuture<Tensors> average(Tensors tensors, long samples) {
@@ -48,16 +95,53 @@ public final class SharedModel {
 
     /** Does what {@link #average} does, with a choice of precision, and reports who took part. Cancelling it ends the pulls. */
     public CompletableFuture<Merge> merge(Tensors tensors, long samples, WirePrecision precision) {
-        requireNonNull(tensors, "tensors is null");
         requireNonNull(precision, "precision is null");
-        if (samples < 0) {
-            throw new IllegalArgumentException("samples is " + samples + ": must be 0 or more");
-        }
-        return models.merge(name, LocalModel.Checked.of(tensors), samples, precision);
+        return models.merge(name, check(tensors, samples), samples, precision, settings);
     }
 
     /**
-     * Fetches the file that a member, which may be this one, has posted last. Cancelling it ends the transfer.
+     * Ends this member's training, waits for the other trainers, and gives all the same weighted average of their last models.
+     *
+     * <p>The wait ends when no live member trains and {@code minMembers} wait, or when any waiting member's limit has passed. Meanwhile
+     * this copy counts for those who train on. A member that calls too late gets the same model, without a part in it. Each side of a
+     * network split can make its own, unless {@code minMembers} is more than half of the trainers.
+     *
+     * <p>After a failure or a cancellation, the member may train on or call again. After success, only the same call may be repeated.
+     *
+     * @param samples as for {@link #average}; 0 if the copy is that method's last result
+     * @param limit how long to wait for other trainers, from zero to 30 days. Transfers take their own time
+     * @param minMembers how many models the result must be made of, this one included; 1 to 256
+     * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if no holder of the final model delivers it, and with
+     *     {@link IllegalStateException} if the model is withdrawn or the node closes
+     * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
+     * @throws RunFinishedException if another closing call of this member is under way, or has succeeded with another copy
+     */
+    public CompletableFuture<FinalModel> finish(Tensors tensors, long samples, Duration limit, int minMembers) {
+        if (minMembers < 1 || minMembers > MAX_FINAL_MEMBERS) {
+            throw new IllegalArgumentException("minMembers is " + minMembers + ": must be 1 to " + MAX_FINAL_MEMBERS);
+        }
+        return models.finish(
+                name,
+                check(tensors, samples),
+                samples,
+                new Finishing.Terms(checkLimit(limit), minMembers, settings.trust(), settings.smooth()));
+    }
+
+    /** Returns what {@link #finish} has given this member, until the model is withdrawn. */
+    public Optional<FinalModel> finalModel() {
+        return models.finalModel(name);
+    }
+
+    private static LocalModel.Checked check(Tensors tensors, long samples) {
+        requireNonNull(tensors, "tensors is null");
+        if (samples < 0) {
+            throw new IllegalArgumentException("samples is " + samples + ": must be 0 or more");
+        }
+        return LocalModel.Checked.of(tensors);
+    }
+
+    /**
+     * Fetches the file that a member, which may be this one, has posted last, or its final model. Cancelling it ends the transfer.
      *
      * @return fails with {@link java.util.NoSuchElementException} if the member offers no such model, with a
      *     {@link dev.hearsay.api.message.RequestException} if it does not answer, with {@link IllegalStateException} if it dropped that
@@ -108,7 +192,7 @@ public final class SharedModel {
 
     /** Returns the scores that all members have given, ordered by judge, metric and member. Immutable. */
     public List<Score> scores() {
-        return Facts.scores(cluster.state().snapshot(), name);
+        return Facts.scores(cluster.state().snapshot(), name, models::isLive);
     }
 
     /**

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 public final class Tensors {
     static final int MAX_BYTES = 1 << 30;
 
+    private static final int WRITE_BYTES = 4 << 20;
+
     final byte[] file;
     final Header header;
 
@@ -88,14 +90,14 @@ public final class Tensors {
     }
 
     /**
-     * Returns a copy of a tensor's values, in row-major order.
+     * Returns a copy of a tensor's values, in row-major order. F64 is rounded.
      *
-     * @throws IllegalArgumentException if there is no such tensor, or it is not F32, F16 or BF16
+     * @throws IllegalArgumentException if there is no such tensor, or it is not F64, F32, F16 or BF16
      */
     public float[] floats(String name) {
         Tensor tensor = tensor(name);
         if (tensor.type().use != DType.Use.AVERAGED) {
-            throw Tensor.invalid(name, "is " + tensor.type() + ", not F32, F16 or BF16");
+            throw Tensor.invalid(name, "is " + tensor.type() + ", not F64, F32, F16 or BF16");
         }
         float[] values = new float[tensor.count()];
         tensor.type().read(file, header.dataStart() + (int) tensor.begin(), values, 0, values.length);
@@ -114,7 +116,11 @@ public final class Tensors {
 
     /** Writes the file without copying it. The stream stays open. */
     public void writeTo(OutputStream out) throws IOException {
-        requireNonNull(out, "out is null").write(file);
+        requireNonNull(out, "out is null");
+        // A file's stream copies each write into native memory.
+        for (int start = 0; start < file.length; start += WRITE_BYTES) {
+            out.write(file, start, Math.min(WRITE_BYTES, file.length - start));
+        }
     }
 
     /** Returns whether the other has the same file, byte for byte. */

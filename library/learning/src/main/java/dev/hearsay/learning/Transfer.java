@@ -12,16 +12,16 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pulls the pieces of one version of a member's offer, in order. The first piece fixes the version. Each piece has the node's request
- * timeout, so silence ends a transfer, and size does not. One thread at a time may use it.
+ * Pulls the pieces of one version of a member's offer, in order. The first piece fixes the version. Silence ends a transfer,
+ * and size does not. One thread at a time may use it.
  */
 final class Transfer {
     /** How many pieces are requested at a time. A guess: 2 MiB in flight fill 1 Gbit/s at a round trip of 16 ms. */
-    private static final int WINDOW = 4;
+    static final int WINDOW = 4;
 
-    final String member;
-
-    private final Cluster cluster;
+    private final String member;
+    private final SilenceWatch watch;
+    private final int window;
     private final Pull pull;
     private final HeldVersions.@Nullable Version own;
     private final Deque<CompletableFuture<byte[]>> requested = new ArrayDeque<>();
@@ -32,13 +32,15 @@ final class Transfer {
      * Requests the first piece.
      *
      * @param own what the values will be merged into; null if the file is wanted
+     * @param window how many pieces to request at a time
      */
-    Transfer(Cluster cluster, String member, Pull pull, HeldVersions.@Nullable Version own) {
-        this.cluster = cluster;
+    Transfer(Cluster cluster, String member, Pull pull, HeldVersions.@Nullable Version own, int window) {
+        this.watch = new SilenceWatch(cluster, member);
+        this.window = window;
         this.member = member;
         this.pull = pull;
         this.own = own;
-        requested.add(cluster.request(member, Pull.TYPE, pull));
+        requested.add(watch.request(pull));
     }
 
     /** Completes, possibly with a failure, when {@link #take} may be called. */
@@ -65,8 +67,8 @@ final class Transfer {
             throw Piece.malformed();
         }
         int pieces = own == null ? Piece.partsOf(piece.fileBytes) : own.layout().blocks();
-        while (nextIndex < pieces && requested.size() < WINDOW) {
-            requested.add(cluster.request(member, Pull.TYPE, pull.at(piece.version, nextIndex++)));
+        while (nextIndex < pieces && requested.size() < window) {
+            requested.add(watch.request(pull.at(piece.version, nextIndex++)));
         }
         return piece;
     }

@@ -6,10 +6,11 @@
  * SharedModel.average  -&gt;  LocalModel    keeps the model as this member's offer; Facts announces it
  *                          PeerChoice    picks three members with the same Layout
  *                          Averaging     pulls their offers block by block (Transfer, Pull, Piece)
- *                          MergeRule     clips and weights each block
+ *                          MergeRule     weights them, and clips outliers
+ * SharedModel.finish   -&gt;  Finishing     waits for the Roster, and settles who averages for all (Standing)
  * </pre>
  *
- * <p>The package uses only the public API. It has no clock and no thread, and its random choices follow from the member's name and
+ * <p>The package uses the public API and the node's clock. It has no thread, and its random choices follow from the member's name and
  * model, so a simulation repeats exactly.
  *
  * <p><b>Public API</b>.

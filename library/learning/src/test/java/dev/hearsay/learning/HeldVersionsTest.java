@@ -8,10 +8,11 @@ import org.junit.jupiter.api.Test;
 class HeldVersionsTest {
     private final Tensors twoPieces = Samples.constant(1);
     private final Layout layout = new Layout(twoPieces.header);
-    private final HeldVersions versions = new HeldVersions();
+    private long now;
+    private final HeldVersions versions = new HeldVersions(() -> now);
 
     private void post(long id) {
-        versions.post(new HeldVersions.Version(id, 1, twoPieces, layout));
+        versions.post(new HeldVersions.Version(id, 1, 1, Stage.TRAINING, twoPieces, layout));
     }
 
     private byte read(long version, int index) {
@@ -39,9 +40,8 @@ class HeldVersionsTest {
             read(Pull.ANY, 0);
         }
         assertEquals(HeldVersions.MAX_REPLACED, versions.replacedCount());
-        for (int i = 0; i <= HeldVersions.MAX_IDLE_POSTS; i++) {
-            post(11 + i);
-        }
+        now += HeldVersions.MAX_IDLE.toNanos() + 1;
+        post(11);
         assertEquals(0, versions.replacedCount());
     }
 
@@ -50,5 +50,15 @@ class HeldVersionsTest {
         post(1);
         assertThrows(IllegalArgumentException.class, () -> read(1, 2));
         assertThrows(IllegalArgumentException.class, () -> read(1, -1));
+    }
+
+    @Test
+    void aSlowReaderKeepsItsVersionHoweverOftenTheTrainerPosts() {
+        for (int id = 1; id <= 200; id++) {
+            now += 100_000_000;
+            post(id);
+            read(Pull.ANY, 0);
+        }
+        assertEquals(Piece.CONTENT, read(1, 1));
     }
 }

@@ -35,8 +35,9 @@ final class Samples {
 
     /** Lets a member offer a model without the checks of {@link SharedModel}, as a faulty program could. */
     static HeldVersions offerUnchecked(Cluster cluster, Tensors tensors) {
-        HeldVersions versions = new HeldVersions();
-        HeldVersions.Version version = new HeldVersions.Version(1, 1, tensors, new Layout(tensors.header));
+        HeldVersions versions = new HeldVersions(() -> 0);
+        HeldVersions.Version version =
+                new HeldVersions.Version(1, 1, 1, Stage.TRAINING, tensors, new Layout(tensors.header));
         versions.post(version);
         cluster.onRequest(Pull.TYPE, request -> versions.answer(request.payload()));
         var unused = Facts.announce(cluster.state(), "m", version);

@@ -14,18 +14,23 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class SharedModelTest {
     private final SimulatedClusters sim = SimulatedClusters.of(4).together().start();
@@ -65,9 +70,9 @@ class SharedModelTest {
     }
 
     @Test
-    void modelsCountByAgeWhichIsCappedAtTheSecondHighest() {
+    void weightsAreCappedAtTheSecondHighestWithoutTrust() {
         postTogether(new long[] {100, 300, 1_000_000}, 8, 8, -8);
-        Merge merge = post(0, vector(0), 100);
+        Merge merge = await(model(0).withTrust(Trust.NONE).merge(vector(0), 100, WirePrecision.EXACT));
         assertArrayEquals(
                 new float[] {(100 * 8 + 300 * 8 - 300 * 8) / 800f},
                 merge.tensors().floats("w"));
@@ -108,11 +113,11 @@ class SharedModelTest {
     }
 
     @Test
-    void bf16OnTheWireHalvesTheBytesAndRoundsOnlyThePeersValues() {
+    void bf16OnTheWireHalvesTheBytesAndKeepsValuesThatRoundAlike() {
         HeldVersions peer = Samples.offerUnchecked(sim.cluster(1), vector(1.001f, 3));
         sim.run(ofSeconds(1));
         Merge merge = await(model(0).merge(vector(1.002f, 1), 1, WirePrecision.BF16));
-        assertArrayEquals(new float[] {1.001f, 2}, merge.tensors().floats("w"), 1e-6f);
+        assertArrayEquals(new float[] {1.002f, 2}, merge.tensors().floats("w"), 1e-6f);
         Pull pull =
                 Pull.ofValues("m", WirePrecision.BF16, peer.current().layout().hash());
         assertEquals(4, Piece.decode(peer.answer(pull)).contentBytes());
@@ -137,7 +142,7 @@ class SharedModelTest {
     void aRefusedModelLeavesTheOfferAsItWas() {
         post(0, vector(1, 2), 5);
         Tensors renamed = Tensors.builder().put("v", new float[2], 2).build();
-        Tensors doubles = Tensors.read(file("{'w':{'dtype':'F64','shape':[1],'data_offsets':[0,8]}}", new byte[8]));
+        Tensors complex = Tensors.read(file("{'w':{'dtype':'C64','shape':[1],'data_offsets':[0,8]}}", new byte[8]));
         Map.of(
                         vector(1, Float.NaN),
                         "tensor 'w' contains NaN",
@@ -147,8 +152,8 @@ class SharedModelTest {
                         "tensor 'w' is F32 [3], not F32 [2]",
                         renamed,
                         "tensor 'v' is not expected",
-                        doubles,
-                        "tensor 'w' is F64: convert it",
+                        complex,
+                        "tensor 'w' is C64: convert it",
                         Tensors.builder().build(),
                         "the model has no F32")
                 .forEach((bad, start) -> {
@@ -169,9 +174,7 @@ class SharedModelTest {
         post(3, vector(2, 2), 2);
         Merge merge = post(0, vector(0, 0), 1);
         assertEquals(vector(1, 1), merge.tensors());
-        assertEquals(
-                "tensor 'w' contains NaN: all values must be finite",
-                merge.skipped().get("n2"));
+        assertEquals("tensor 'w' contains NaN", merge.skipped().get("n2"));
     }
 
     @Test
@@ -266,13 +269,162 @@ class SharedModelTest {
         assertThrows(IllegalStateException.class, () -> Models.of(stateless));
     }
 
-    /** Members of different releases share a pool, so these never change. */
+    @Test
+    void weightsFollowEachMembersOwnSamplesCallAfterCall() {
+        for (int call = 0; call < 5; call++) {
+            post(1, vector(13), 1200);
+            assertEquals(12, post(0, vector(0), 100).tensors().floats("w")[0], 1e-5);
+        }
+    }
+
+    @Test
+    void fullTrustClipsNothing() {
+        postTogether(new long[] {1, 1, 1}, 0, 0, 1000);
+        assertEquals(vector(250), await(model(0).withTrust(Trust.ALL).average(vector(0), 1)));
+    }
+
+    @Test
+    void aLiarAboutSamplesMovesTheModelNoFartherThanAnHonestPeerIs() {
+        post(1, constant(1), 1);
+        post(2, constant(2), 1);
+        post(3, constant(-5), 1L << 50);
+        assertEquals(-2, post(0, constant(0), 1).tensors().floats("w")[0], 1e-5);
+    }
+
+    @Test
+    void rowsThatOneMemberTrainsSurviveClipping() {
+        int rows = Layout.BLOCK_VALUES;
+        for (int node = 1; node <= 3; node++) {
+            float[] table = new float[3 * rows];
+            Arrays.fill(table, (node - 1) * rows, node * rows, 4);
+            post(node, vector(table), 1);
+        }
+        float[] expected = new float[3 * rows];
+        Arrays.fill(expected, 1);
+        assertEquals(vector(expected), post(0, vector(new float[3 * rows]), 1).tensors());
+    }
+
+    @Test
+    void anOutlierIsClippedInEveryBlock() {
+        post(1, constant(1), 1);
+        post(2, constant(2), 1);
+        post(3, constant(-1024), 1);
+        assertEquals(constant(0.25f), post(0, constant(0), 1).tensors());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void masksStayAsTheyAre(WirePrecision precision) {
+        float masked = Float.NEGATIVE_INFINITY;
+        post(1, vector(masked, -Float.MAX_VALUE, 3), 2);
+        post(2, vector(0, -Float.MAX_VALUE, 3), 2);
+        post(0, vector(masked, -Float.MAX_VALUE, 0), 1);
+        Merge merge = await(model(0).merge(vector(masked, -Float.MAX_VALUE, 1), 1, precision));
+        assertEquals(vector(masked, -Float.MAX_VALUE, 2), merge.tensors());
+        assertEquals(Map.of("n2", "tensor 'w' has its infinities in other places"), merge.skipped());
+    }
+
+    @Test
+    void doublesAreAveragedAndEqualOnesKeepAllDigits() {
+        post(1, doubles(Math.PI, 3), 1);
+        assertEquals(doubles(Math.PI, 2), post(0, doubles(Math.PI, 1), 1).tensors());
+    }
+
+    private static Tensors doubles(double first, double second) {
+        ByteBuffer data = ByteBuffer.allocate(16)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putDouble(first)
+                .putDouble(second);
+        return Tensors.read(file("{'w':{'dtype':'F64','shape':[2],'data_offsets':[0,16]}}", data.array()));
+    }
+
+    @Test
+    void smallStepsSurviveBf16() {
+        float[] weights = {0.0625f, 0.0625f};
+        for (int call = 0; call < 20; call++) {
+            Tensors trained = vector(weights[call % 2] + 2e-5f);
+            weights[call % 2] = await(model(call % 2).merge(trained, 1, WirePrecision.BF16))
+                    .tensors()
+                    .floats("w")[0];
+        }
+        assertEquals(0.0625 + 10 * 2e-5, weights[0], 1e-6);
+    }
+
+    @Test
+    void aPullOverAThinLinkTakesAsLongAsItNeeds() {
+        post(1, constant(2), 1);
+        sim.network(Network.lan().withBandwidth(25_000));
+        Duration start = sim.now();
+        assertEquals(constant(1), post(0, constant(0), 1).tensors());
+        assertTrue(sim.now().minus(start).toSeconds() > 15);
+    }
+
+    @Test
+    void aPeerWhoseHandlersAreStuckIsSkipped() {
+        post(1, vector(2), 1);
+        sim.delayTasks(1, Duration.ofHours(1));
+        Merge merge = sim.await(model(0).merge(vector(0), 1, WirePrecision.EXACT), ofSeconds(62));
+        assertTrue(merge.skipped().get("n1").contains("got no answer"), merge::toString);
+    }
+
+    @Test
+    void aPacedCallWaitsForTheSlowestTrainerButOnlyOnceForADeadOne() {
+        SharedModel paced = model(0).withPace(ofSeconds(30));
+        post(1, vector(0), 1);
+        sim.await(paced.average(vector(0), 1), ofSeconds(1));
+        var waiting = paced.average(vector(0), 1);
+        sim.run(ofSeconds(20));
+        post(1, vector(4), 1);
+        assertEquals(vector(2), sim.await(waiting, ofSeconds(1)));
+        sim.await(paced.average(vector(0), 1), ofSeconds(31));
+        sim.await(paced.average(vector(0), 1), ofSeconds(1));
+    }
+
+    @Test
+    void theThirdCallThatMergesNobodySaysWhy() {
+        post(0, vector(0), 1);
+        assertEquals(Optional.empty(), post(0, vector(0), 1).warning());
+        assertTrue(post(0, vector(0), 1)
+                .warning()
+                .orElseThrow()
+                .endsWith("no other live member offers a model of this name"));
+        post(1, Tensors.builder().put("module.w", new float[1], 1).build(), 1);
+        assertTrue(post(0, vector(0), 1).warning().orElseThrow().endsWith("n1: tensor 'module.w' is not expected"));
+        post(2, vector(0), 1);
+        assertEquals(Optional.empty(), post(0, vector(0), 1).warning());
+    }
+
+    @Test
+    void aMemberOfRelease03CountsByAgeAndIsNotAwaited() {
+        post(1, vector(1, -2), 300);
+        await(sim.cluster(1)
+                .state()
+                .fact("hearsay.model/m", Codec.TEXT.encode("6fc841f51fb4a20d 000000014398d7f2 300 72")));
+        assertEquals(vector(1, -1), post(0, vector(1, 0), 100).tensors());
+        assertEquals(
+                Map.of("n1", "it runs release 0.3, which has no closing call"),
+                await(model(0).finish(vector(1, 0), 0, Duration.ofHours(1), 1)).skipped());
+    }
+
+    @Test
+    void aScoreTellsWhetherItsJudgeLives() {
+        await(model(1).score("n0", "loss", 1));
+        await(model(2).score("n0", "loss", 2));
+        sim.crash(2).run(ofSeconds(30));
+        assertEquals(
+                List.of(true, false),
+                model(0).scores().stream().map(Score::isJudgeLive).toList());
+    }
+
+    /** Members of different releases share a pool, so these only grow at their end. */
     @Test
     void factsAndPullsHaveTheirBytes() {
         post(1, vector(1, -2), 300);
         await(model(1).score("n1", "loss", 0.5));
         Map<String, byte[]> facts = sim.cluster(0).state().snapshot().facts("n1");
-        assertEquals("6fc841f51fb4a20d 000000014398d7f2 300 72", Codec.TEXT.decode(facts.get("hearsay.model/m")));
+        assertEquals(
+                "6fc841f51fb4a20d 000000014398d7f2 300 72 300 TRAINING",
+                Codec.TEXT.decode(facts.get("hearsay.model/m")));
         assertEquals("300:0.5", Codec.TEXT.decode(facts.get("hearsay.score/m|loss|n1")));
         byte[] pull = HexFormat.of().parseHex("02" + "6fc841f51fb4a20d" + "0000000000000000" + "00000000" + "6d");
         byte[] reply = await(sim.cluster(0).request("n1", "hearsay.models.pull", pull));

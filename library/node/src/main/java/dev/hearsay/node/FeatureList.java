@@ -48,6 +48,7 @@ final class FeatureList {
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
         all.add(NodePool.class, context -> new NodePool(context, joins));
+        all.add(LoopTime.class, LoopTime::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, version))
                 .answers(NodeConditions::answer);
         all.get(NodeConditions.class);

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = {"hearsay models [list] [options] [NAME]", "   or: hearsay models save [options] NAME FILE"},
         description = {
             "",
-            "Lists the models that members learn together, with each member's age in samples and its mean scores. "
+            "Lists the models that members learn together, with each member's age in samples and its mean scores from live judges. "
                     + "With a NAME, it also shows who gave which score. save writes a member's model to a safetensors file.",
             ""
         },
@@ -123,11 +123,12 @@ final class ModelsCommand extends SharedCommand {
         return Columns.align(rows);
     }
 
-    /** Returns a member's mean over all judges for each metric. */
+    /** Returns a member's mean over the live judges for each metric. */
     private static String means(JsonNode model, String member) {
         Map<String, DoubleSummaryStatistics> metrics = new TreeMap<>();
         for (JsonNode score : model.path("scores")) {
-            if (score.path("member").asText().equals(member)) {
+            if (score.path("member").asText().equals(member)
+                    && score.path("live").asBoolean(true)) {
                 metrics.computeIfAbsent(score.path("metric").asText(), absent -> new DoubleSummaryStatistics())
                         .accept(score.path("value").asDouble());
             }

@@ -65,6 +65,11 @@ class ModelsCommandTest {
                     a.type("models", "save", "fashion", file.toString()));
             assertArrayEquals(weights.toBytes(), Files.readAllBytes(file));
             assertTrue(a.type("models", "-member=b").contains("-member belongs to 'models save'"));
+
+            b.cluster().leave().join();
+            Await.until(
+                    "the departed judge has left the mean",
+                    () -> a.type("models").contains("accuracy=0.7123"));
         }
     }
 }

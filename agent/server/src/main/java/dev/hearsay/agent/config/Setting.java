@@ -246,7 +246,12 @@ public enum Setting {
             file("").flag(
                             "-data-dir",
                             "DIR",
-                            "Keeps snapshot, shared state, services and keys in this directory, unless their own flags say otherwise.")),
+                            "Keeps snapshot, shared state, services, keys and final models in this directory, unless their own flags say otherwise.")),
+    MODEL_MAX_BYTES(number("model_max_bytes", "268435456", 1, 1L << 30)
+            .flag(
+                    "-model-max-bytes",
+                    "BYTES",
+                    "Longest model that a trainer may post; at most 1073741824, and a fifth of the heap.")),
     SNAPSHOT(file("snapshot_path")
             .flag(
                     "-snapshot",

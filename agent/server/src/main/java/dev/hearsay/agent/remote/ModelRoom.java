@@ -11,22 +11,23 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps clients' models from filling the agent's heap. A model can be in memory four times: as posted, as merged, and in two replaced
  * versions that peers still read. So the offered models may take a fifth of the heap, and so may those that clients move at one time.
- * Thread-safe.
+ * A running mean takes up to twice a model's size, so a smoothed model counts seven fifths. Thread-safe.
  */
 public final class ModelRoom {
-    /** The longest model, however large the heap is. */
-    public static final int MAX_BYTES = 256 << 20;
-
     /** Says how to get more room, after a {@link ModelTooLargeException}. */
-    public static final String ADVICE = "A model may have 256 MiB, and all of an agent's models a fifth of its heap";
+    public static final String ADVICE =
+            "To take it, raise model_max_bytes (at most 1 GiB), and give the agent a heap of five times all its "
+                    + "models, or seven times with smooth=true, as in HEARSAY_OPTS=-Xmx4g. DELETE frees the models of earlier runs";
 
     /** As long as other calls wait for the cluster. */
     private static final int WAIT_SECONDS = 120;
 
+    private static final int COPIES = 5;
+
     private final long capacity;
     private final int movableBytes;
     private final Semaphore movable;
-    private final Map<String, Integer> offered = new ConcurrentHashMap<>();
+    private final Map<String, Long> offered = new ConcurrentHashMap<>();
 
     /** Bytes that a transfer may use until it releases them. */
     public interface Reservation {
@@ -35,22 +36,26 @@ public final class ModelRoom {
 
     /** Divides a heap of this many bytes. */
     public ModelRoom(long heapBytes) {
-        capacity = heapBytes / 5;
+        capacity = heapBytes / COPIES;
         movableBytes = (int) Math.min(capacity, Integer.MAX_VALUE);
         movable = new Semaphore(movableBytes, true);
     }
 
     /** Returns how long a model that is posted under this name may be. */
-    public int limitFor(String model) {
+    public int limitFor(String model, boolean smooth) {
         long others = offered.entrySet().stream()
                 .filter(entry -> !entry.getKey().equals(model))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
-        return (int) Math.max(0, Math.min(MAX_BYTES, capacity - others));
+        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, (capacity - others) * COPIES / copies(smooth)));
     }
 
-    public void onOffered(String model, int bytes) {
-        offered.put(model, bytes);
+    public void onOffered(String model, int bytes, boolean smooth) {
+        offered.merge(model, (long) bytes * copies(smooth) / COPIES, Math::max);
+    }
+
+    private static int copies(boolean smooth) {
+        return smooth ? COPIES + 2 : COPIES;
     }
 
     public void onWithdrawn(String model) {

@@ -1,5 +1,5 @@
 /**
- * Helpers of the API's own types: their JSON form, and a node's figures as Micrometer's meters.
+ * Helpers of the API's own types: their JSON form, a node's figures as Micrometer's meters, and its clock.
  *
  * <p><b>Internal:</b> it may change in any release.
  */

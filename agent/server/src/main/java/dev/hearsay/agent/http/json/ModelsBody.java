@@ -4,6 +4,7 @@ import dev.hearsay.learning.Models;
 import dev.hearsay.learning.Score;
 import dev.hearsay.learning.SharedModel;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The models of a cluster, for {@code GET /v1/models} and {@code hearsay models}. */
@@ -25,10 +26,17 @@ public record ModelsBody(@Field("Ordered by name") List<ModelBody> models) {
             @Field("The length of its file") long bytes,
 
             @Field("A hash of the tensors' names, types and shapes; only equal layouts are merged")
-            String layout) {}
+            String layout,
+
+            @Field("training, waiting for the others to finish, or finished")
+            String stage) {}
 
     record ModelScore(
             @Field("Who evaluated the model") String judge,
+
+            @Field("Whether the judge is a live member; only then does the score count in a mean")
+            boolean live,
+
             @Field("Whose model it was") String member,
             @Field("What was measured") String metric,
             @Field("The latest value") double value,
@@ -55,7 +63,12 @@ public record ModelsBody(@Field("Ordered by name") List<ModelBody> models) {
         return new ModelBody(
                 model.name(),
                 model.offers().stream()
-                        .map(offer -> new ModelOffer(offer.member(), offer.age(), offer.size(), offer.layout()))
+                        .map(offer -> new ModelOffer(
+                                offer.member(),
+                                offer.age(),
+                                offer.size(),
+                                offer.layout(),
+                                offer.stage().name().toLowerCase(Locale.ROOT)))
                         .toList(),
                 model.scores().stream().map(score -> score(score, withHistory)).toList());
     }
@@ -65,6 +78,11 @@ public record ModelsBody(@Field("Ordered by name") List<ModelBody> models) {
                 .map(point -> new ScorePoint(point.age(), point.value()))
                 .toList();
         return new ModelScore(
-                score.judge(), score.member(), score.metric(), score.value(), withHistory ? history : null);
+                score.judge(),
+                score.isJudgeLive(),
+                score.member(),
+                score.metric(),
+                score.value(),
+                withHistory ? history : null);
     }
 }

@@ -32,7 +32,7 @@ public final class AllRoutes {
         routes.addAll(new ServiceRoutes(context.cluster(), context.agent()).routes());
         routes.addAll(new RegistrationRoutes(context.cluster()).routes());
         routes.addAll(new AssistantRoutes(context).routes());
-        routes.addAll(new ModelRoutes(context.cluster()).routes());
+        routes.addAll(new ModelRoutes(context.cluster(), context.agent().settings()).routes());
         routes.addAll(new StreamRoutes(context).routes());
         routes.add(OpenApi.route(routes));
         routes.addAll(new ProbeRoutes(context.cluster(), context.agent()).routes());

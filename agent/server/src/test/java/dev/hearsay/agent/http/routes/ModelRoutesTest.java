@@ -1,12 +1,14 @@
 package dev.hearsay.agent.http.routes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
+import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.FakeHost;
 import dev.hearsay.agent.http.HttpServer;
 import dev.hearsay.agent.http.Site;
@@ -24,11 +26,14 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ModelRoutesTest {
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
@@ -38,7 +43,7 @@ class ModelRoutesTest {
     private final Cluster cluster = start("one");
 
     @AutoClose
-    private final HttpServer server = Site.start(cluster, new FakeHost(cluster), HttpLimits.DEFAULTS);
+    private HttpServer server = Site.start(cluster, new FakeHost(cluster), HttpLimits.DEFAULTS);
 
     ModelRoutesTest() throws IOException {}
 
@@ -108,7 +113,7 @@ class ModelRoutesTest {
                     session.ask(200, "GET", "/v1/models?history=true", "").at("/models/0");
             assertEquals(2, model.get("offers").size());
             assertEquals(
-                    "[{'judge':'one','member':'one','metric':'loss','value':2.0,'history':[{'age':10,'value':2.0}]}]",
+                    "[{'judge':'one','live':true,'member':'one','metric':'loss','value':2.0,'history':[{'age':10,'value':2.0}]}]",
                     model.get("scores").toString().replace('"', '\''));
             session.ask(400, "POST", "/v1/models/m/scores", "{\"metric\":\"loss\"}");
             session.ask(404, "POST", "/v1/models/m/scores", "{\"member\":\"x\",\"metric\":\"loss\",\"value\":2}");
@@ -143,6 +148,8 @@ class ModelRoutesTest {
         assertRefused(400, "it has only 0 bytes", post(AVERAGE, new byte[0]));
         assertRefused(400, "samples: must be", post("/v1/models/m/average?samples=-1", shorter));
         assertRefused(400, "wire: must be bf16 or exact", post(AVERAGE + "&wire=f8", shorter));
+        assertRefused(400, "trust: must be none, samples or all", post(AVERAGE + "&trust=some", shorter));
+        assertRefused(400, "wait: must be a time", post("/v1/models/m/finish?wait=60", shorter));
         assertRefused(400, "model is 'a|b'", get("/v1/models/a%7Cb"));
 
         assertEquals(constant(1), Tensors.read(get("/v1/models/m").body()));
@@ -157,13 +164,61 @@ class ModelRoutesTest {
     @Test
     void allModelsShareAFifthOfTheHeap() {
         ModelRoom room = new ModelRoom(5000);
-        room.onOffered("a", 700);
-        assertEquals(List.of(1000, 300), List.of(room.limitFor("a"), room.limitFor("b")));
+        room.onOffered("a", 700, false);
+        assertEquals(List.of(1000, 300), List.of(room.limitFor("a", false), room.limitFor("b", false)));
         room.onWithdrawn("a");
-        assertEquals(1000, room.limitFor("b"));
+        assertEquals(1000, room.limitFor("b", false));
         room.reserve(1000).release();
         room.reserve(1000).release();
         assertThrows(IllegalStateException.class, () -> room.reserve(1001));
-        assertEquals(256 << 20, new ModelRoom(Long.MAX_VALUE).limitFor("a"));
+        room.onOffered("a", 500, true);
+        assertEquals(List.of(714, 300), List.of(room.limitFor("a", true), room.limitFor("b", false)));
+    }
+
+    private void restartServer(Setting setting, Object value) throws IOException {
+        FakeHost host = new FakeHost(cluster);
+        host.flags.put(setting, List.of(value.toString()));
+        server.close();
+        server = Site.start(cluster, host, HttpLimits.DEFAULTS);
+    }
+
+    @Test
+    void theClosingCallNamesItsMembersAndKeepsTheModel(@TempDir Path folder) throws Exception {
+        restartServer(Setting.DATA_DIR, folder);
+        byte[] model = constant(1).toBytes();
+        assertRefused(404, "no final model 'm'", get("/v1/models/m/final"));
+        assertRefused(409, "needs 2 members, but has 1", post("/v1/models/m/finish?min=2&wait=0s", model));
+        Path obstacle = Files.createFile(folder.resolve("models"));
+        assertRefused(507, "The final model is in memory", post("/v1/models/m/finish", model));
+        Files.delete(obstacle);
+        assertEquals(
+                List.of("one"), post("/v1/models/m/finish", model).headers().allValues("Hearsay-Members"));
+        assertRefused(409, "Give a new run a new name", post(AVERAGE, model));
+        assertEquals(200, send(Site.request(server, "/v1/models/m").DELETE()).statusCode());
+        assertEquals(constant(1), Tensors.read(get("/v1/models/m/final").body()));
+    }
+
+    @Test
+    void aFinalModelThatRelease04StoredIsServed() throws Exception {
+        restartServer(Setting.DATA_DIR, Path.of("src/test/resources/final-models-0.4"));
+        assertArrayEquals(
+                new float[] {1, -2},
+                Tensors.read(get("/v1/models/Run%201.5/final").body()).floats("w"));
+    }
+
+    @Test
+    void aSettingLimitsTheLengthOfAModel() throws Exception {
+        restartServer(Setting.MODEL_MAX_BYTES, 1000);
+        assertRefused(413, "raise model_max_bytes", post(AVERAGE, constant(1).toBytes()));
+    }
+
+    @Test
+    void aTrainerThatMergesNobodyIsWarned() throws Exception {
+        byte[] model = constant(1).toBytes();
+        post(AVERAGE, model);
+        assertEquals(List.of(), post(AVERAGE, model).headers().allValues("Hearsay-Warning"));
+        assertEquals(
+                List.of("model 'm' has merged nobody for 3 calls or more: this member is alone in its cluster"),
+                post(AVERAGE, model).headers().allValues("Hearsay-Warning"));
     }
 }

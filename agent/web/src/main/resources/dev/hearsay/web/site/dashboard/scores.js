@@ -5,13 +5,13 @@ export function metricsOf(model) {
   return sorted(model.scores.map((score) => score.metric));
 }
 
-/** Each member that offers the model or has a score: {name, offer, mean}. Offer and mean are undefined if it has none. */
+/** Each member that offers the model or has a score: {name, offer, mean}. Offer and mean are undefined if it has none. Only live judges count. */
 export function membersOf(model, metric) {
   const offers = new Map(model.offers.map((offer) => [offer.member, offer]));
   const scores = byMember(model, metric);
   return sorted([...offers.keys(), ...model.scores.map((score) => score.member)]).map((name) => {
-    const values = scores.get(name)?.map((score) => score.value);
-    return { name, offer: offers.get(name), mean: values && values.reduce((sum, value) => sum + value) / values.length };
+    const values = scores.get(name)?.filter((score) => score.live).map((score) => score.value) ?? [];
+    return { name, offer: offers.get(name), mean: values.length === 0 ? undefined : values.reduce((sum, value) => sum + value) / values.length };
   });
 }
 

@@ -1,0 +1,54 @@
+package dev.hearsay.learning;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.StateView;
+import dev.hearsay.learning.HeldVersions.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The members of a run at one moment, sorted by what their announcements mean for this member. */
+final class Roster {
+    /** Ordered by name, with this member. */
+    final List<Offer> waiting = new ArrayList<>();
+
+    final List<String> finished = new ArrayList<>();
+    final SortedMap<String, String> skipped = new TreeMap<>();
+
+    /** Without this member. */
+    final List<Offer> training = new ArrayList<>();
+
+    Roster(Cluster cluster, String model, Version own) {
+        StateView view = cluster.state().snapshot();
+        String self = cluster.self().name();
+        for (ClusterMember member : cluster.members()) {
+            Offer offer = member.name().equals(self) ? own.offerOf(self) : Facts.offer(view, member.name(), model);
+            if (offer != null) {
+                add(offer, member.status().live(), own);
+            }
+        }
+        training.removeIf(offer -> offer.member().equals(self));
+    }
+
+    private void add(Offer offer, boolean live, Version own) {
+        String member = offer.member();
+        if (!live) {
+            skipped.put(member, "it has failed or left");
+        } else if (offer.layout != own.layout().hash()) {
+            skipped.put(member, PeerChoice.OTHER_LAYOUT);
+        } else if (offer.isOfRelease03()) {
+            skipped.put(member, "it runs release 0.3, which has no closing call");
+        } else if (offer.stage() == Stage.TRAINING) {
+            training.add(offer);
+            skipped.put(member, "it had not finished training in time");
+        } else if (offer.stage() == Stage.FINISHED) {
+            finished.add(member);
+        } else if (waiting.size() < SharedModel.MAX_FINAL_MEMBERS) {
+            waiting.add(offer);
+        } else {
+            skipped.put(member, "a final model has at most " + SharedModel.MAX_FINAL_MEMBERS + " members");
+        }
+    }
+}
