@@ -1,17 +1,23 @@
 """Trains a classifier on one member's share of Fashion-MNIST, and prints the test accuracy after each epoch.
 
-With --agent it averages through Hearsay, with --all-reduce through torch.distributed, and with neither it trains alone.
+With --agent it averages through Hearsay, and with --all-reduce through torch.distributed. With --server it plays all
+members and their server (FedAvg). Otherwise it trains alone.
 """
 
 # mypy: disable-error-code="import-not-found"
 
 import argparse
+import copy
 import gzip
 import json
 import random
 import sys
+import time
 import urllib.error
+import urllib.parse
 import urllib.request
+import warnings
+from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple
 
@@ -20,8 +26,6 @@ from safetensors.torch import load, save
 
 BATCH = 30
 STEPS_PER_EPOCH = 10
-FIRST_RATE = 0.3
-CLOSING_CALLS = 5
 HELD_OUT = 600
 
 
@@ -34,33 +38,42 @@ class Images(NamedTuple):
 
 
 class Agent:
-    """The model "fashion" at a Hearsay agent."""
+    """One run's model at a Hearsay agent."""
 
-    def __init__(self, address: str) -> None:
+    def __init__(self, address: str, name: str) -> None:
+        self.name = urllib.parse.quote(name, safe="")
         self.url = f"http://{address}/v1/models"
         self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
     def average(self, model: torch.nn.Module, samples: int) -> None:
-        merged = self.call(f"/fashion/average?samples={samples}", save(model.state_dict()), "application/octet-stream")
+        self.exchange(model, f"average?smooth=true&samples={samples}")
+
+    def finish(self, model: torch.nn.Module) -> None:
+        self.exchange(model, "finish?smooth=true&wait=10m")
+
+    def exchange(self, model: torch.nn.Module, action: str) -> None:
+        merged = self.call(f"/{self.name}/{action}", save(model.state_dict()), "application/octet-stream")
         model.load_state_dict(load(merged))
 
     def judge(self, model: torch.nn.Module, images: Images) -> None:
         """Scores the own model and a random member's, on images that never leave this process."""
         self.score({"metric": "accuracy", "value": accuracy(model, images)})
-        member = random.choice(json.loads(self.call("?name=fashion"))["models"][0]["offers"])["member"]
+        member = random.choice(json.loads(self.call(f"?name={self.name}"))["models"][0]["offers"])["member"]
         theirs = network()
         try:
-            theirs.load_state_dict(load(self.call(f"/fashion?member={member}")))
+            theirs.load_state_dict(load(self.call(f"/{self.name}?member={member}")))
         except urllib.error.HTTPError as error:
             print(f"cannot judge {member}: {error.read().decode()}", file=sys.stderr)
         else:
             self.score({"member": member, "metric": "accuracy", "value": accuracy(theirs, images)})
 
     def score(self, score: dict[str, object]) -> None:
-        self.call("/fashion/scores", json.dumps(score).encode())
+        self.call(f"/{self.name}/scores", json.dumps(score).encode())
 
     def call(self, path: str, body: bytes | None = None, content_type: str = "application/json") -> bytes:
         with self.opener.open(urllib.request.Request(self.url + path, body, {"Content-Type": content_type})) as answer:
+            if "Hearsay-Warning" in answer.headers:
+                warnings.warn(answer.headers["Hearsay-Warning"], stacklevel=1)
             return bytes(answer.read())
 
 
@@ -96,16 +109,71 @@ def all_reduce(model: torch.nn.Module, members: int) -> None:
         weights /= members
 
 
+def share(images: Images, member: int, args: argparse.Namespace) -> Images:
+    """Deals each class out to --holders consecutive members."""
+    order = torch.randperm(len(images.labels), generator=torch.Generator().manual_seed(args.seed))
+    owners = (images.labels[order] + torch.arange(len(order)) % args.holders) % args.members
+    return images.pick(order[owners == member])
+
+
+def steps(model: torch.nn.Module, images: Images, args: argparse.Namespace) -> Iterator[int]:
+    """Trains on all but the held-out images, and yields the number of samples after each step."""
+    for epoch in range(args.epochs):
+        order = HELD_OUT + torch.randperm(len(images.labels) - HELD_OUT)[: args.images]
+        for step, indices in enumerate(order.tensor_split(STEPS_PER_EPOCH)):
+            train(model, images.pick(indices), args.rate * (1 - (epoch + step / STEPS_PER_EPOCH) / args.epochs))
+            yield len(indices)
+
+
+def run_server(model: torch.nn.Module, test: Images, args: argparse.Namespace) -> None:
+    images = read(args.data, "train")
+    models = [copy.deepcopy(model) for _ in range(args.members)]
+    trainers = [steps(own, share(images, member, args), args) for member, own in enumerate(models)]
+    for step, samples in enumerate(zip(*trainers), 1):
+        states = [own.state_dict() for own in models]
+        mean = {name: sum(n * state[name] for n, state in zip(samples, states)) / sum(samples) for name in states[0]}
+        for own in models:
+            own.load_state_dict(mean)
+        if step % STEPS_PER_EPOCH == 0:
+            print(step // STEPS_PER_EPOCH, accuracy(models[0], test), flush=True)
+
+
+def run_member(model: torch.nn.Module, test: Images, args: argparse.Namespace) -> None:
+    images = share(read(args.data, "train"), args.member, args)
+    agent = Agent(args.agent, args.name) if args.agent else None
+    if args.all_reduce:
+        torch.distributed.init_process_group("gloo", args.all_reduce, world_size=args.members, rank=args.member)
+    start = time.monotonic()
+    for step, samples in enumerate(steps(model, images, args), 1):
+        if agent:
+            time.sleep(max(0, start + step * args.step_seconds - time.monotonic()))
+            agent.average(model, samples)
+            if step == args.epochs * STEPS_PER_EPOCH:
+                agent.finish(model)
+        elif args.all_reduce:
+            all_reduce(model, args.members)
+        if step % STEPS_PER_EPOCH == 0:
+            if agent:
+                agent.judge(model, images.pick(torch.arange(HELD_OUT)))
+            print(step // STEPS_PER_EPOCH, accuracy(model, test), flush=True)
+
+
 def arguments() -> argparse.Namespace:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--data", type=Path, default=Path("/usr/share/datasets/fashion-mnist"))
     parser.add_argument("--members", type=int, default=5, help="into how many shares the images are split")
     parser.add_argument("--member", type=int, default=0, help="which share to take, from 0")
     parser.add_argument("--epochs", type=int, default=10)
+    parser.add_argument("--holders", type=int, default=3, help="how many members have images of each class")
+    parser.add_argument("--images", type=int, help="how many of its images a member takes in an epoch; all by default")
+    parser.add_argument("--rate", type=float, default=0.3, help="the learning rate falls from this to zero")
+    parser.add_argument("--step-seconds", type=float, default=0, help="with --agent: plays a machine that is this slow")
+    parser.add_argument("--name", default="fashion", help="with --agent: the model's name; a new one for each run")
     parser.add_argument("--seed", type=int, default=1, help="decides shares and first weights; equal for all members")
     together = parser.add_mutually_exclusive_group()
     together.add_argument("--agent", metavar="HOST:PORT", help="the HTTP address of this member's agent")
     together.add_argument("--all-reduce", metavar="URL", help="the init_method of torch.distributed")
+    together.add_argument("--server", action="store_true", help="trains all members in this process, with FedAvg")
     return parser.parse_args()
 
 
@@ -113,27 +181,11 @@ def main() -> None:
     args = arguments()
     torch.set_num_threads(1)
     torch.manual_seed(args.seed)
-    model = network()
-    everything, test = read(args.data, "train"), read(args.data, "t10k")
-    share = torch.randperm(len(everything.labels))[args.member :: args.members]
-    held_out, own = everything.pick(share[:HELD_OUT]), everything.pick(share[HELD_OUT:])
-    agent = Agent(args.agent) if args.agent else None
-    if args.all_reduce:
-        torch.distributed.init_process_group("gloo", args.all_reduce, world_size=args.members, rank=args.member)
-
-    for epoch in range(args.epochs):
-        for step, indices in enumerate(torch.randperm(len(own.labels)).chunk(STEPS_PER_EPOCH)):
-            train(model, own.pick(indices), FIRST_RATE * (1 - (epoch + step / STEPS_PER_EPOCH) / args.epochs))
-            if agent:
-                agent.average(model, len(indices))
-            elif args.all_reduce:
-                all_reduce(model, args.members)
-        if agent:
-            # Calls without training at the end bring the members together.
-            for _ in range(CLOSING_CALLS if epoch == args.epochs - 1 else 0):
-                agent.average(model, 0)
-            agent.judge(model, held_out)
-        print(epoch + 1, accuracy(model, test), flush=True)
+    run = run_server if args.server else run_member
+    try:
+        run(network(), read(args.data, "t10k"), args)
+    except urllib.error.HTTPError as error:
+        sys.exit(f"the agent refuses: {error.read().decode()}")
 
 
 if __name__ == "__main__":

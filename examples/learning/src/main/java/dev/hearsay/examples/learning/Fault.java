@@ -9,6 +9,8 @@ public enum Fault {
     AWAY,
     /** The last member posts its weights times -5. */
     LIAR,
+    /** It also reports a thousand times its samples. */
+    BOASTING_LIAR,
     /** The network is split in halves for the middle half of the run. */
     SPLIT
 }

@@ -16,11 +16,13 @@ import picocli.CommandLine.Option;
         name = "examples/learning/run",
         showDefaultValues = true,
         sortOptions = false,
-        description = "Five members learn to classify images, each on data of its own. Two are killed halfway. "
-                + "The run ends with a table and a plot, beside training alone and central training.")
+        description =
+                "Five members learn to classify images, each on six of the ten classes and at its own speed. Two are killed halfway. "
+                        + "The run ends with a table and a plot, beside training alone and with a server.")
 public final class Learning implements Callable<Integer> {
     static final int MEMBERS = 5;
     static final int SURVIVORS = 3;
+    static final Speeds SPEEDS = Speeds.WITHIN_A_FIFTH;
 
     @Option(names = "--java", description = "Uses the Java trainer in virtual time, even if PyTorch is there.")
     private boolean java;
@@ -104,12 +106,12 @@ public final class Learning implements Callable<Integer> {
 
     private void inVirtualTime(Images images) throws IOException {
         Results results = new Results(out, epochs, SURVIVORS);
-        Plan plan = new Plan(images, MEMBERS, epochs, false, seed);
+        Plan plan = new Plan(images, MEMBERS, Shares.SIX_CLASSES, SPEEDS, Plan.Schedule.ofEpochs(epochs), seed);
         out.println("Five Java trainers gossip in virtual time. n3 and n4 crash after epoch " + epochs / 2 + ".");
-        SimulatedRun.run(plan, Fault.TWO_KILLED, results.of(Way.GOSSIP));
-        out.println("One member trains alone, and then one with all data.");
+        SimulatedRun.run(plan, Fault.TWO_KILLED, model -> model, results.of(Way.GOSSIP));
+        out.println("One member trains alone. Then all five train with a server, and none is killed.");
         Baselines.alone(plan, 0, results.of(Way.ALONE));
-        Baselines.alone(new Plan(images, 1, epochs, false, seed), 0, results.of(Way.CENTRAL));
+        Baselines.server(plan, results.of(Way.SERVER));
         show(results);
     }
 
@@ -125,7 +127,7 @@ public final class Learning implements Callable<Integer> {
             run.gossip(results);
             out.println("The same trainers use the all-reduce of torch.distributed.");
             run.allReduce(results);
-            out.println("One member trains alone, and then one with all data.");
+            out.println("One member trains alone. Then all five train with a server, and none is killed.");
             run.baselines(results);
             show(results);
             if (keep) {

@@ -28,6 +28,9 @@ final class PyTorchRun implements AutoCloseable {
     private static final int RPC_PORT = 7381;
     private static final int HTTP_PORT = 7481;
 
+    /** Of the fastest member. Longer than a step really takes, so that the speeds are as planned. */
+    private static final double STEP_SECONDS = 0.3;
+
     private final Path root;
     private final Path logs;
     private final List<String> trainer;
@@ -99,7 +102,7 @@ final class PyTorchRun implements AutoCloseable {
 
     void baselines(Results results) throws IOException, InterruptedException {
         train(Way.ALONE, 1, member -> "--members=" + Learning.MEMBERS, results);
-        train(Way.CENTRAL, 1, member -> "--members=1", results);
+        train(Way.SERVER, 1, member -> "--server", results);
     }
 
     private void train(Way way, int count, IntFunction<String> option, Results results)
@@ -108,7 +111,10 @@ final class PyTorchRun implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             int member = i;
             List<String> command = new ArrayList<>(trainer);
-            command.addAll(List.of("--member=" + member, option.apply(member)));
+            command.addAll(List.of(
+                    "--member=" + member,
+                    "--step-seconds=" + STEP_SECONDS * Learning.SPEEDS.slowness(member, Learning.MEMBERS),
+                    option.apply(member)));
             Process process = start(new ProcessBuilder(command)
                     .redirectError(log(way.label, member).toFile()));
             followers.add(() -> follow(process, way, member, results.of(way)));

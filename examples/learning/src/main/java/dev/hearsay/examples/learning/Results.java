@@ -22,7 +22,7 @@ final class Results {
         GOSSIP("gossip", "#0072b2"),
         ALL_REDUCE("all-reduce", "#d55e00"),
         ALONE("alone", "#8a6d00"),
-        CENTRAL("central", "#00835f");
+        SERVER("server", "#00835f");
 
         final String label;
         final String colour;
@@ -81,7 +81,7 @@ final class Results {
             String fate = curve.lastEpoch() == epochs
                     ? ""
                     : (curve.member >= firstKilled ? "  killed" : "  failed") + " after epoch " + curve.lastEpoch();
-            String member = curve.way == Way.CENTRAL ? "-" : "n" + curve.member;
+            String member = curve.way == Way.SERVER ? "-" : "n" + curve.member;
             table.append(format("%-11s %-7s %.1f %%%s\n", curve.way.label, member, curve.last(), fate));
         }
         return table.toString();

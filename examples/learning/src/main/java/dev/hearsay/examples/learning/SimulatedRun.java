@@ -15,31 +15,32 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Members train and average in virtual time, with the code that runs over sockets. Each takes a step at its own moment of every
- * {@link #STEP}, and misses the steps during which it is frozen or waits. The plan's seed decides everything.
+ * Members train and average in virtual time, with the code that runs over sockets. Each has its own clock: it starts at a random
+ * moment, takes all its steps at its own speed, and then makes the closing call. The plan's seed decides everything.
  */
 public final class SimulatedRun {
     private static final Duration STEP = Duration.ofSeconds(12);
 
-    /** Calls without training at the end bring the members together. On skewed data they add several points. */
-    private static final int CLOSING_CALLS = 5;
+    private static final Duration CLOSING_LIMIT = Duration.ofDays(1);
 
     private final Plan plan;
     private final Fault fault;
     private final Progress progress;
-    private final int lastStep;
+    private final UnaryOperator<SharedModel> settings;
     private final Random random;
     private final SimulatedClusters sim;
     private final List<Member> members = new ArrayList<>();
 
-    private SimulatedRun(Plan plan, Fault fault, Progress progress) {
+    private SimulatedRun(Plan plan, Fault fault, UnaryOperator<SharedModel> settings, Progress progress) {
         this.plan = plan;
         this.fault = fault;
         this.progress = progress;
-        this.lastStep = plan.steps() + CLOSING_CALLS;
+        this.settings = settings;
         this.random = new Random(plan.seed());
         this.sim = SimulatedClusters.of(plan.members())
                 .seed(plan.seed())
@@ -47,81 +48,96 @@ public final class SimulatedRun {
                 .start();
     }
 
-    /** Runs the plan, and returns the test accuracy of each honest member that is left. */
-    public static List<Double> run(Plan plan, Fault fault, Progress progress) {
-        return new SimulatedRun(plan, fault, progress).run();
+    /** Runs the plan, and returns the test accuracy of each honest member that is left. Members smooth, unless the settings say otherwise. */
+    public static List<Double> run(Plan plan, Fault fault, UnaryOperator<SharedModel> settings, Progress progress) {
+        return new SimulatedRun(plan, fault, settings, progress).run();
     }
 
     private List<Double> run() {
         for (Trainer trainer : plan.trainers()) {
             members.add(new Member(members.size(), trainer));
         }
-        members.forEach(Member::scheduleStep);
-        for (int step = 0; step < lastStep; step++) {
+        members.forEach(member -> member.stepAfter(random.nextDouble()));
+        List<Member> counted =
+                members.stream().filter(member -> !member.lies && !member.dies).toList();
+        for (int step = 0; !counted.stream().allMatch(member -> member.accuracy.isDone()); step++) {
             disturb(step);
             sim.run(STEP);
         }
-        sim.run(STEP);
-        int counted = plan.members() - (fault == Fault.TWO_KILLED ? 2 : fault == Fault.LIAR ? 1 : 0);
-        return members.stream()
-                .limit(counted)
-                .map(member -> member.trainer.testAccuracy())
-                .toList();
+        return counted.stream().map(member -> member.accuracy.join()).toList();
     }
 
     private final class Member {
         final int index;
         final Trainer trainer;
         final SharedModel model;
-        final long phaseMillis = random.nextInt((int) STEP.toMillis());
+        final boolean lies;
+        final boolean dies;
+        final CompletableFuture<Double> accuracy = new CompletableFuture<>();
+        int steps;
         boolean frozen;
 
         Member(int index, Trainer trainer) {
             this.index = index;
             this.trainer = trainer;
             Cluster cluster = fault == Fault.AWAY ? losingPulls(sim.cluster(index)) : sim.cluster(index);
-            this.model = Models.of(cluster).model("fashion");
+            this.model = settings.apply(Models.of(cluster).model("fashion").withSmoothing(true));
+            this.lies = (fault == Fault.LIAR || fault == Fault.BOASTING_LIAR) && index == plan.members() - 1;
+            this.dies = fault == Fault.TWO_KILLED && index >= plan.members() - 2;
         }
 
         void step() {
-            int step = (int) sim.now().dividedBy(STEP);
-            if (step >= lastStep) {
-                return;
-            }
-            int samples = step < plan.steps() ? trainer.train(step) : 0;
+            long samples = trainer.train(steps++) * (lies && fault == Fault.BOASTING_LIAR ? 1000L : 1);
+            then(model.average(posted(), samples), merged -> {
+                if (!lies) {
+                    trainer.network.load(merged);
+                }
+                if (steps == plan.steps()) {
+                    finish();
+                    return;
+                }
+                trainer.report(index, steps, progress);
+                if (dies && steps == plan.steps() / plan.stepsPerEpoch() / 2 * plan.stepsPerEpoch()) {
+                    sim.after(Duration.ZERO, () -> sim.crash(index));
+                } else {
+                    stepAfter(plan.speeds().slowness(index, plan.members()));
+                }
+            });
+        }
+
+        void finish() {
+            then(model.finish(posted(), 0, CLOSING_LIMIT, 1), last -> {
+                trainer.network.load(last.tensors());
+                trainer.report(index, steps, progress);
+                accuracy.complete(trainer.testAccuracy());
+            });
+        }
+
+        Tensors posted() {
             Tensors weights = trainer.network.save();
-            boolean lies = fault == Fault.LIAR && index == plan.members() - 1;
-            var unused = model.average(lies ? Baselines.scaledSum(List.of(weights), -5) : weights, samples)
-                    .thenAccept(merged -> {
-                        trainer.network.load(lies ? weights : merged);
-                        report(step + 1);
-                        scheduleStep();
-                    });
+            return lies ? Baselines.scaledSum(List.of(weights), only -> -5) : weights;
         }
 
-        /** The last epoch ends with the closing calls. */
-        void report(int steps) {
-            boolean endsEpoch = steps < plan.steps() ? steps % Plan.STEPS_PER_EPOCH == 0 : steps == lastStep;
-            if (endsEpoch && progress != Progress.NONE) {
-                progress.onEpoch(index, Math.min(plan.epochs(), steps / Plan.STEPS_PER_EPOCH), trainer.testAccuracy());
-            }
+        <T> void then(CompletableFuture<T> call, Consumer<T> next) {
+            var unused = call.thenAccept(next).exceptionally(failure -> {
+                accuracy.completeExceptionally(failure);
+                return null;
+            });
         }
 
-        void scheduleStep() {
-            long delay = Math.floorMod(phaseMillis - sim.now().toMillis() - 1, STEP.toMillis()) + 1;
+        void stepAfter(double stepLengths) {
+            long delay = Math.round(stepLengths * STEP.toMillis());
             var unused = sim.scheduler(index).schedule(this::step, delay, MILLISECONDS);
         }
     }
 
     private void disturb(int step) {
         int size = plan.members();
-        if (fault == Fault.TWO_KILLED && step == plan.epochs() / 2 * Plan.STEPS_PER_EPOCH + 1) {
-            sim.crash(size - 2).crash(size - 1);
-        } else if (fault == Fault.SPLIT && step == plan.steps() / 4) {
+        if (fault == Fault.SPLIT && step == plan.steps() / 4) {
             sim.isolate(IntStream.range(0, size / 2).toArray());
         } else if (fault == Fault.SPLIT && step == plan.steps() * 3 / 4) {
             sim.heal();
-        } else if (fault == Fault.AWAY && step % Plan.STEPS_PER_EPOCH == 0) {
+        } else if (fault == Fault.AWAY && step % plan.stepsPerEpoch() == 0) {
             freezeRandom(step < plan.steps() ? Math.round(size / 3f) : 0);
         }
     }

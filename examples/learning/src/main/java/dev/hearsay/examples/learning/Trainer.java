@@ -9,9 +9,6 @@ import java.util.Random;
 final class Trainer {
     private static final int BATCH = 30;
 
-    /** The learning rate falls from this to zero. */
-    private static final float FIRST_RATE = 0.3f;
-
     final Network network;
 
     private final Plan plan;
@@ -26,18 +23,25 @@ final class Trainer {
         this.network = new Network(plan.seed());
     }
 
-    /** Trains on the next tenth of the images, and returns their number. */
+    /** Trains on the next part of the images, and returns their number. */
     int train(int step) {
-        int count = images.size() / Plan.STEPS_PER_EPOCH;
+        int count = images.size() / plan.stepsPerEpoch();
         if (position == 0) {
             Collections.shuffle(images, random);
         }
-        float rate = FIRST_RATE * (plan.steps() - step) / plan.steps();
+        float rate = plan.schedule().firstRate() * (plan.steps() - step) / plan.steps();
         for (int done = 0; done < count; done += BATCH) {
             network.train(images.subList(position + done, position + Math.min(done + BATCH, count)), rate);
         }
-        position = (position + count) % (count * Plan.STEPS_PER_EPOCH);
+        position = (position + count) % (count * plan.stepsPerEpoch());
         return count;
+    }
+
+    /** Tells the accuracy if so many steps end an epoch. */
+    void report(int member, int steps, Progress progress) {
+        if (steps % plan.stepsPerEpoch() == 0 && progress != Progress.NONE) {
+            progress.onEpoch(member, steps / plan.stepsPerEpoch(), testAccuracy());
+        }
     }
 
     double testAccuracy() {

@@ -37,7 +37,7 @@ class DjlTest {
         NDList merged = NDList.decode(
                 manager, sim.await(djl.average(posted, 1), ofSeconds(1)).toBytes());
 
-        Tensors mean = Baselines.scaledSum(List.of(java), 0.5f);
+        Tensors mean = Baselines.scaledSum(List.of(java), each -> 0.5f);
         NDList written = NDList.decode(manager, mean.toBytes());
         for (String name : java.names()) {
             assertArrayEquals(java.shape(name), merged.get(name).getShape().getShape());

@@ -55,14 +55,14 @@ class LearningTest {
                 gossip      n3      \\d+.\\d %  killed after epoch 1
                 gossip      n4      \\d+.\\d %  killed after epoch 1
                 alone       n0      \\d+.\\d %
-                central     -       \\d+.\\d %
+                server      -       \\d+.\\d %
                 >> the plot >>
                 """.lines().toList(), run("--generated", "--epochs=2", "--plot=" + folder.resolve("plot.svg")));
     }
 
     @Test
     @Timeout(1800)
-    void pyTorchTrainersFinishAbove84PercentThoughTwoAreKilled() throws Exception {
+    void pyTorchTrainersFinishAbove76PercentThoughTwoAreKilled() throws Exception {
         boolean installed = Images.areIn(Images.FASHION_MNIST)
                 && Files.exists(Path.of("../../agent/cli/target/hearsay.jar"))
                 && PyTorchRun.whatIsMissing(PYTHON).isEmpty();
@@ -74,7 +74,7 @@ class LearningTest {
         assumeTrue(installed, skipped);
         List<String> table = run("--python=" + PYTHON, "--plot=" + folder.resolve("plot.svg"));
         for (int member = 0; member < Learning.SURVIVORS; member++) {
-            assertTrue(table.get(1 + member).matches("gossip .* 8[4-9]\\.\\d %"), table::toString);
+            assertTrue(table.get(1 + member).matches("gossip .* (7[6-9]|8\\d)\\.\\d %"), table::toString);
             assertTrue(table.get(1 + Learning.MEMBERS + member).matches("all-reduce .* failed .*"), table::toString);
         }
     }
