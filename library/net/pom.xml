@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.net.callback,dev.hearsay.net.check,dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.transport</internal.packages>
+    <internal.packages>dev.hearsay.net.callback,dev.hearsay.net.check,dev.hearsay.net.dns,dev.hearsay.net.file,dev.hearsay.net.host,dev.hearsay.net.snapshot,dev.hearsay.net.store,dev.hearsay.net.tls,dev.hearsay.net.transport</internal.packages>
     <second.jdk.skip>false</second.jdk.skip>
     <!-- What touches class loaders, threads, files and sockets. -->
     <second.jdk.tests>RedeployTest,LifecycleTest,CloseTest,JoinTest,WaitingCallbacksTest,EntryStoreTest,SnapshotFileTest,MembershipOverSocketsTest,GuardStreamsOverSocketsTest,SharedStateOverSocketsTest</second.jdk.tests>

@@ -82,6 +82,8 @@ public final class Hearsay {
         private final Map<String, String> tags = new LinkedHashMap<>();
         private @Nullable AllowList allowed;
         private boolean validateNames;
+        private @Nullable TransportMode transport;
+        private @Nullable TlsConfig tls;
         private Seeds seeds = Seeds.of();
         private final List<SeedSource> sources = new ArrayList<>();
         private Prefer prefer = Prefer.NONE;
@@ -335,6 +337,21 @@ public final class Hearsay {
         }
 
         /**
+         * How the node reaches the others, who must agree. Other modes than UDP take 4 bytes from the {@linkplain #tag tags}.
+         * Default {@link TransportMode#UDP}, or {@link TransportMode#TCP} with {@link #tls}.
+         */
+        public Builder transport(TransportMode value) {
+            transport = requireNonNull(value, "value is null");
+            return this;
+        }
+
+        /** Encrypts and authenticates all traffic between members with mutual TLS 1.3, over TCP alone. Default: no TLS. */
+        public Builder tls(TlsConfig value) {
+            tls = requireNonNull(value, "value is null");
+            return this;
+        }
+
+        /**
          * Metadata for a cluster on bare memberlist. With Serf, tags take its place.
          *
          * @param value at most 512 bytes
@@ -521,9 +538,9 @@ public final class Hearsay {
                         + ": must not be set for a node that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
+            Bytes meta = node.voters.announce(node.name, Tags.encode(tags, Capability.ours(node.config, node.state)));
             node.meta = Trailer.announceDatacenter(
-                    node.voters.announce(node.name, Tags.encode(tags, Capability.ours(node.config, node.state))),
-                    node.datacenter);
+                    node.transport == TransportMode.UDP ? meta : Trailer.announceTcp(meta), node.datacenter);
             node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
             return begin(NetCluster.start(node));
         }
@@ -556,6 +573,10 @@ public final class Hearsay {
                 throw new IllegalArgumentException(
                         "prefer is " + prefer + ": must be NONE on bare memberlist, which has no services");
             }
+            if (transport == TransportMode.MIXED) {
+                throw new IllegalArgumentException(
+                        "transport is mixed: must be udp or tcp on bare memberlist, whose members cannot announce theirs");
+            }
             NodeSettings node = settings(Versions.MEMBERLIST);
             node.wire = node.wire.toBuilder().serf(false).build();
             node.delegate = delegate;
@@ -567,6 +588,11 @@ public final class Hearsay {
             node.name = name == null ? hostName() : name;
             node.versions = versions == null ? usual : versions;
             node.rules = new AdmissionRules(allowed, validateNames);
+            if (tls != null && transport == TransportMode.UDP) {
+                throw new IllegalArgumentException("transport is udp: must be tcp or mixed with TLS");
+            }
+            node.transport = transport != null ? transport : tls == null ? TransportMode.UDP : TransportMode.TCP;
+            node.credentials = tls == null ? null : tls.load(node.name);
             return node;
         }
 

@@ -1,6 +1,9 @@
 package dev.hearsay.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Address;
+import dev.hearsay.net.tls.TlsGate;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.wire.LinkCodec;
 import dev.hearsay.wire.WireException;
@@ -18,7 +21,6 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,13 +39,14 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
     private final ChannelContext node;
     private final EventLoop loop;
     private final LinkCodec codec;
-    private final Function<Connection, Listener> acceptor;
+    private final Runnable onAccepted;
 
     @SuppressWarnings("NullAway.Init") // Set by both factories.
     private Channel channel;
 
     private @Nullable Listener listener;
     private @Nullable ByteBuf record;
+    private @Nullable Throwable dialFailure;
 
     /** The size of the last record. The next one starts that large, and so need not grow step by step. */
     private int lastRecordBytes;
@@ -53,23 +56,27 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
     private boolean resumeDue;
     private boolean delivered;
     private boolean closed;
+    private boolean secure;
 
-    private LinkChannel(ChannelContext node, boolean opener, Function<Connection, Listener> acceptor) {
+    private LinkChannel(ChannelContext node, boolean opener, Runnable onAccepted) {
         this.node = node;
         this.loop = node.resources().lane().loop();
         this.codec = new LinkCodec(node.driver()::wire, opener);
-        this.acceptor = acceptor;
+        this.onAccepted = onAccepted;
     }
 
-    static Connection dial(ChannelContext node, Address to, Listener listener) {
-        LinkChannel link = new LinkChannel(node, true, connection -> listener);
+    static Connection dial(ChannelContext node, @Nullable TcpTransport tcp, Address to, Listener listener) {
+        LinkChannel link = new LinkChannel(node, true, () -> {});
         link.listener = listener;
-        ChannelFuture connecting = node.connect(to, link, true);
+        ChannelFuture connecting = tcp == null ? node.connect(to, link, true) : tcp.openStream(to, link);
         link.channel = connecting.channel();
+        link.secure = tcp != null && tcp.tls != null;
+        connecting.addListener(done -> link.dialFailure = done.cause());
         connecting.addListener(done -> node.driver().execute(() -> {
             if (done.isSuccess()) {
                 link.greet();
             } else if (!link.closed
+                    && tcp == null
                     && done.cause() instanceof ConnectException failure
                     && HearsayRuntime.TRANSPORT.refused(failure)) {
                 link.close();
@@ -81,13 +88,13 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
         return link;
     }
 
-    /** Reads an accepted stream from here on. The acceptor is asked at the first authentic chunk, so strangers take no link's place. */
-    static void accept(
-            ChannelContext node, Channel channel, ByteBuffer received, Function<Connection, Listener> acceptor) {
-        LinkChannel link = new LinkChannel(node, false, acceptor);
+    /** Reads an accepted stream from here on. The action runs at the first authentic chunk, so strangers take no link's place. */
+    static void accept(ChannelContext node, Channel channel, ByteBuffer received, Runnable onAccepted) {
+        LinkChannel link = new LinkChannel(node, false, onAccepted);
         link.channel = channel;
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
-        channel.pipeline().addFirst(link);
+        link.secure = TlsGate.of(channel) != null;
+        channel.pipeline().addBefore(channel.pipeline().lastContext().name(), null, link);
         link.greet();
         link.read(received);
     }
@@ -211,17 +218,42 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     private void deliver(ByteBuffer chunk) {
         delivered = true;
-        if (!closed && !node.driver().stopped()) {
+        NodeDriver driver = node.driver();
+        if (closed || driver.stopped()) {
+            return;
+        }
+        if (listener != null) {
+            listener.onChunk(chunk);
+            return;
+        }
+        onAccepted.run();
+        if (secure) {
+            listener = RenewableLink.accept(
+                    requireNonNull(requireNonNull(driver.tcp()).tls).links(), this, chunk, driver::onLink);
             if (listener == null) {
-                listener = acceptor.apply(this);
+                abort();
             }
+        } else {
+            listener = driver.onLink(this);
             listener.onChunk(chunk);
         }
     }
 
     @Override
+    public boolean mayBe(String member) {
+        TlsGate gate = TlsGate.of(channel);
+        return gate == null ? !secure : gate.mayBe(member);
+    }
+
+    @Override
+    public boolean isOutdated() {
+        TlsGate gate = TlsGate.of(channel);
+        return gate != null && gate.isOutdated();
+    }
+
+    @Override
     public void channelInactive(ChannelHandlerContext context) {
-        fail("the connection was closed");
+        fail(dialFailure == null ? "the connection was closed" : describe(dialFailure));
         context.fireChannelInactive();
     }
 

@@ -1,6 +1,7 @@
 package dev.hearsay.net;
 
 import dev.hearsay.HearsayException;
+import dev.hearsay.TransportMode;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.StreamFailure;
@@ -9,6 +10,7 @@ import dev.hearsay.net.dns.DnsLookup;
 import dev.hearsay.net.file.Uninterrupted;
 import dev.hearsay.net.store.SetAsideFiles;
 import dev.hearsay.net.store.StoreWriter;
+import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.callback.Callbacks;
@@ -21,6 +23,7 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.StateStore;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -85,6 +88,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.messages,
                 settings.voters,
                 settings.datacenter,
+                settings.transport != TransportMode.UDP,
                 settings.delegate != null,
                 settings.keyringStore,
                 given == null ? Callbacks.on(lane.callbacks(), lane.following()) : Callbacks.on(given),
@@ -163,6 +167,10 @@ public class NetCluster extends NodeCluster<NodeDriver> {
     @Override
     protected final String version() {
         return Release.version();
+    }
+
+    final @Nullable TcpTransport tcp() {
+        return driver.tcp();
     }
 
     final String nodeName() {
@@ -268,6 +276,11 @@ public class NetCluster extends NodeCluster<NodeDriver> {
 
     @Override
     protected final Map<String, Long> kept() {
-        return snapshot.figures();
+        Map<String, Long> figures = new LinkedHashMap<>(snapshot.figures());
+        Credentials credentials = resources.settings().credentials;
+        if (credentials != null) {
+            figures.put("tls_expiry_timestamp_seconds", credentials.expiry().getEpochSecond());
+        }
+        return figures;
     }
 }

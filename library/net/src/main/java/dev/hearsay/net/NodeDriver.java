@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.TransportMode;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Load;
@@ -39,6 +40,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -79,6 +81,7 @@ final class NodeDriver implements NodeLoop, Outbox {
     private final Traffic traffic = new Traffic();
     private final ChannelContext channels;
     private final PacketChannel packets;
+    private final @Nullable TcpTransport tcp;
     private final StreamClient client;
     private final StreamServer server;
     private final PendingJoins joins = new PendingJoins();
@@ -130,6 +133,7 @@ final class NodeDriver implements NodeLoop, Outbox {
         this.channels = new ChannelContext(
                 this, resources, new StreamCodec(this::wire, drops), traffic, new Mismatch(conditions), drops);
         this.packets = new PacketChannel(channels, new PacketCodec(this::wire, drops));
+        this.tcp = settings.transport == TransportMode.UDP ? null : new TcpTransport(channels, packets, table);
         this.client = new StreamClient(channels, joins);
         this.server = new StreamServer(channels, client);
         Member self = node.self();
@@ -143,6 +147,9 @@ final class NodeDriver implements NodeLoop, Outbox {
         packets.start(loop).addListener(this::registered);
         server.start(loop).addListener(this::registered);
         input(begin);
+        if (tcp != null) {
+            tcp.start();
+        }
         publisher.discardEvents();
         endTurn();
     }
@@ -366,7 +373,21 @@ final class NodeDriver implements NodeLoop, Outbox {
     }
 
     Connection dial(Address to, Connection.Listener listener) {
-        return LinkChannel.dial(channels, to, listener);
+        TcpTransport way = tcpTo(to);
+        Function<Connection.Listener, Connection> dialer = each -> LinkChannel.dial(channels, way, to, each);
+        return way == null || way.tls == null
+                ? dialer.apply(listener)
+                : RenewableLink.dial(way.tls.links(), dialer, listener);
+    }
+
+    /** Returns the TCP transport; null if the node has none. */
+    @Nullable TcpTransport tcp() {
+        return tcp;
+    }
+
+    /** Returns the TCP transport if it is the way to that address, and otherwise null. */
+    @Nullable TcpTransport tcpTo(Address to) {
+        return tcp != null && tcp.carries(to) ? tcp : null;
     }
 
     Connection.Listener onLink(Connection connection) {
@@ -388,8 +409,11 @@ final class NodeDriver implements NodeLoop, Outbox {
         alarm.cancel();
         client.close();
         PromiseCombiner closing = new PromiseCombiner(loop);
-        closing.add(packets.close());
+        packets.close(closing);
         server.close(closing);
+        if (tcp != null) {
+            tcp.close();
+        }
         Promise<Void> done = loop.newPromise();
         done.addListener(ignored -> tellStopped(cause));
         closing.finish(done);

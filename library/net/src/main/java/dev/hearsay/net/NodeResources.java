@@ -1,8 +1,10 @@
 package dev.hearsay.net;
 
 import dev.hearsay.HearsayException;
+import dev.hearsay.TransportMode;
 import dev.hearsay.net.store.StoreWriter;
 import dev.hearsay.node.state.StateStore;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,10 @@ record NodeResources(
      *     written
      */
     static NodeResources take(NodeSettings settings) {
-        Sockets sockets = Sockets.bind(Identities.resolve("bind", settings.bindHost), settings.bindPort);
+        InetAddress ip = Identities.resolve("bind", settings.bindHost);
+        Sockets sockets = settings.transport == TransportMode.TCP
+                ? Sockets.bindWithoutUdp(ip, settings.bindPort)
+                : Sockets.bind(ip, settings.bindPort);
         TrackedThreads workers = new TrackedThreads();
         SnapshotKeeper snapshot = null;
         StateStore store = null;

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.TransportMode;
 import dev.hearsay.api.Admission;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
@@ -10,6 +11,7 @@ import dev.hearsay.core.SerfConfig;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.membership.AdmissionRules;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
@@ -38,6 +40,10 @@ public final class NodeSettings implements Cloneable {
 
     public Config config = Config.lan();
     public WireConfig wire = WireConfig.PLAIN;
+    public TransportMode transport = TransportMode.UDP;
+
+    /** Null: no TLS. */
+    public @Nullable Credentials credentials;
     /** Ignored without Serf, like {@link #state}. */
     public SerfConfig serf = SerfConfig.DEFAULTS;
 

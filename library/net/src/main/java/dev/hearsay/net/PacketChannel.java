@@ -1,8 +1,11 @@
 package dev.hearsay.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Node;
+import dev.hearsay.core.detector.TcpPeers;
 import dev.hearsay.net.transport.BoundSocket;
 import dev.hearsay.net.transport.PacketSocket;
 import dev.hearsay.node.runtime.Endpoints;
@@ -12,6 +15,7 @@ import dev.hearsay.wire.PacketCodec;
 import dev.hearsay.wire.WireException;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.PromiseCombiner;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,10 +32,10 @@ final class PacketChannel implements PacketSocket.Listener {
     private static final Logger log = LoggerFactory.getLogger(PacketChannel.class);
 
     private final NodeDriver driver;
-    private final BoundSocket<PacketSocket> bound;
+    private final @Nullable BoundSocket<PacketSocket> bound;
 
-    @SuppressWarnings("NullAway.Init") // Since start().
-    private PacketSocket socket;
+    /** Null without UDP. */
+    private @Nullable PacketSocket socket;
 
     private final PacketCodec codec;
     private final Traffic traffic;
@@ -53,12 +57,17 @@ final class PacketChannel implements PacketSocket.Listener {
 
     /** Begins to read, on the loop of the node. */
     Future<Void> start(EventLoop loop) {
+        if (bound == null) {
+            return loop.newSucceededFuture(null);
+        }
         socket = bound.channel().get();
         return socket.start(loop, this);
     }
 
-    Future<Void> close() {
-        return socket.close();
+    void close(PromiseCombiner closing) {
+        if (socket != null) {
+            closing.add(socket.close());
+        }
     }
 
     /**
@@ -67,14 +76,19 @@ final class PacketChannel implements PacketSocket.Listener {
      * @param checksum whether it may have a checksum
      */
     void send(Address to, Message message, boolean checksum) {
-        if (socket.unsentBytes() > MAX_UNSENT_BYTES) {
+        if (unsentBytes() > MAX_UNSENT_BYTES) {
             traffic.count(Traffic.Kind.PACKETS_OUT_DROPPED);
             return;
         }
         byte[] bytes = encode(message, checksum);
         traffic.count(Traffic.Kind.PACKETS_OUT);
         traffic.add(Traffic.Kind.BYTES_OUT, bytes.length);
-        socket.write(bytes, to);
+        TcpTransport tcp = driver.tcpTo(to);
+        if (tcp != null) {
+            tcp.packets.send(to, bytes);
+        } else {
+            requireNonNull(socket).write(bytes, to);
+        }
         unflushed = true;
     }
 
@@ -91,7 +105,7 @@ final class PacketChannel implements PacketSocket.Listener {
 
     /** Returns how many bytes wait because the kernel takes no more. */
     long unsentBytes() {
-        return socket.unsentBytes();
+        return socket == null ? 0 : socket.unsentBytes();
     }
 
     /** Returns how many nanoseconds packets have waited for the kernel, or 0 if none waits. */
@@ -105,7 +119,9 @@ final class PacketChannel implements PacketSocket.Listener {
             unflushed = false;
             // The key may change between turns.
             lastMessage = null;
-            socket.flush();
+            if (socket != null) {
+                socket.flush();
+            }
             boolean left = unsentBytes() > 0;
             stuckSince = left && !stuck ? System.nanoTime() : stuckSince;
             stuck = left;
@@ -124,11 +140,21 @@ final class PacketChannel implements PacketSocket.Listener {
 
     @Override
     public void onPacket(byte[] packet, int length, InetSocketAddress sender) {
+        receive(packet, length, sender, false);
+    }
+
+    /**
+     * Gives a packet to the node.
+     *
+     * @param delayed whether it, or what it answers, may have waited for a connection
+     */
+    void receive(byte[] packet, int length, InetSocketAddress sender, boolean delayed) {
         traffic.count(Traffic.Kind.PACKETS_IN);
         traffic.add(Traffic.Kind.BYTES_IN, length);
         Message message;
         try {
-            message = codec.decode(packet, 0, length);
+            Message decoded = codec.decode(packet, 0, length);
+            message = delayed ? TcpPeers.withoutCoordinates(decoded) : decoded;
         } catch (WireException e) {
             mismatch.onDropped("packet", sender, e);
             return;

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import dev.hearsay.net.tls.TlsGate;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -52,6 +53,9 @@ final class SilenceTimer {
         if (message.length > SEND_BUFFER_BYTES) {
             channel.config().setOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES);
         }
+        if (TlsGate.of(channel) != null) {
+            return writeInPieces(channel, message);
+        }
         ChannelProgressivePromise promise = channel.newProgressivePromise();
         promise.addListener(new ChannelProgressiveFutureListener() {
             private long counted;
@@ -66,6 +70,16 @@ final class SilenceTimer {
             public void operationComplete(ChannelProgressiveFuture write) {}
         });
         return channel.writeAndFlush(Unpooled.wrappedBuffer(message), promise);
+    }
+
+    /** TLS reports no progress within one write. */
+    private ChannelFuture writeInPieces(Channel channel, byte[] message) {
+        int at = 0;
+        for (; message.length - at > PROGRESS_BYTES; at += PROGRESS_BYTES) {
+            channel.write(Unpooled.wrappedBuffer(message, at, PROGRESS_BYTES))
+                    .addListener(written -> moved(PROGRESS_BYTES));
+        }
+        return channel.writeAndFlush(Unpooled.wrappedBuffer(message, at, message.length - at));
     }
 
     void cancel() {

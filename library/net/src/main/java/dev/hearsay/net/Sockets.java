@@ -10,16 +10,17 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's two sockets, on one address and port. They are bound on the thread that starts the node, so a port in use
  * fails the start itself, and the start never waits for a busy event loop.
  *
- * @param udp for packets
+ * @param udp for packets; null if they go over TCP
  * @param tcp for streams that peers open
  * @param local what both are bound to
  */
-record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSocketAddress local) {
+record Sockets(@Nullable BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSocketAddress local) {
     /** How often to try for a free port, because the one that UDP gets may be taken for TCP. */
     private static final int PORT_ATTEMPTS = 32;
 
@@ -44,14 +45,23 @@ record Sockets(BoundSocket<PacketSocket> udp, BoundSocket<Channel> tcp, InetSock
         }
     }
 
+    /** Binds the TCP socket alone; otherwise like {@link #bind}. */
+    static Sockets bindWithoutUdp(InetAddress ip, int port) {
+        BoundSocket<Channel> tcp = bindTcp(ip, port);
+        return new Sockets(null, tcp, new InetSocketAddress(ip, tcp.port()));
+    }
+
     /** Returns whether a selector still knows one of them, which keeps it open even when it is closed. */
     boolean registered() {
-        return udp.registered().getAsBoolean() || tcp.registered().getAsBoolean();
+        return (udp != null && udp.registered().getAsBoolean())
+                || tcp.registered().getAsBoolean();
     }
 
     /** Closes both, when no channel can: after a failed start, or the death of the loop. */
     void close() {
-        close(udp);
+        if (udp != null) {
+            close(udp);
+        }
         close(tcp);
     }
 

@@ -24,6 +24,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,9 +72,7 @@ final class StreamClient {
     /** Opens a stream for the node. */
     void open(long stream, Address to, StreamMessage request) {
         traffic.count(Traffic.Kind.STREAMS_OUT);
-        Outgoing outgoing = new Outgoing(stream, join, to, request);
-        open.put(stream, outgoing);
-        outgoing.begin();
+        new Outgoing(stream, join, to, request, driver.tcpTo(to)).begin();
     }
 
     /** Ends a held stream without telling the node. */
@@ -134,6 +134,9 @@ final class StreamClient {
         private final long join;
         private final Address to;
         private final StreamMessage request;
+
+        /** Null for a bare stream. */
+        private final @Nullable TcpTransport tcp;
         /** Made with the first byte: a held stream should not cost a buffer. */
         private @Nullable StreamDecoder decoder;
 
@@ -141,12 +144,14 @@ final class StreamClient {
         private final SilenceTimer silence = new SilenceTimer(loop, timeoutNanos, this::timedOut);
         private boolean begun;
         private boolean asked;
+        private boolean sent;
         /** Whether a held stream is past the time for a reply, so that further input is discarded. */
         private boolean deaf;
 
         private boolean ended;
 
-        Outgoing(long stream, long join, Address to, StreamMessage request) {
+        Outgoing(long stream, long join, Address to, StreamMessage request, @Nullable TcpTransport tcp) {
+            this.tcp = tcp;
             this.stream = stream;
             this.join = join;
             this.to = to;
@@ -154,8 +159,13 @@ final class StreamClient {
         }
 
         void begin() {
+            open.put(stream, this);
             silence.start();
-            ChannelFuture connecting = channels.connect(to, this, request.holds());
+            if (tcp != null && request instanceof StreamMessage.StreamPing) {
+                tcp.packets.onStreamPing(to);
+            }
+            ChannelFuture connecting =
+                    tcp == null ? channels.connect(to, this, request.holds()) : tcp.openStream(to, this);
             channel = connecting.channel();
             connecting.addListener((ChannelFutureListener) this::connected);
         }
@@ -190,12 +200,23 @@ final class StreamClient {
             silence.write(connected, bytes).addListener(written -> {
                 if (!written.isSuccess()) {
                     fail(written.cause());
-                } else if (!request.expectsReply() && !ended) {
-                    end();
-                    driver.turn((node, now, out) -> node.onStreamSent(stream, now, out));
+                } else if (!request.expectsReply()) {
+                    sent = true;
+                    // With TLS the peer may still refuse the certificate, so only its close tells that the message was
+                    // taken.
+                    if (tcp == null || tcp.tls == null) {
+                        reportSent();
+                    }
                 }
             });
             return true;
+        }
+
+        private void reportSent() {
+            if (!ended) {
+                end();
+                driver.turn((node, now, out) -> node.onStreamSent(stream, now, out));
+            }
         }
 
         @Override
@@ -225,7 +246,11 @@ final class StreamClient {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            fail(StreamFailure.CLOSED, "");
+            if (sent) {
+                reportSent();
+            } else {
+                fail(StreamFailure.CLOSED, "");
+            }
         }
 
         @Override
@@ -245,8 +270,10 @@ final class StreamClient {
         }
 
         private void fail(Throwable cause) {
-            String detail = String.valueOf(cause.getMessage());
-            if (cause instanceof ConnectTimeoutException
+            String detail = Objects.requireNonNullElse(cause.getMessage(), "");
+            if (cause instanceof SSLException) {
+                fail(StreamFailure.REJECTED, "TLS failed: " + detail);
+            } else if (cause instanceof ConnectTimeoutException
                     || (cause instanceof ConnectException && detail.contains("timed out"))) {
                 fail(StreamFailure.TIMEOUT, "");
             } else if (cause instanceof ConnectException failure && HearsayRuntime.TRANSPORT.refused(failure)) {
@@ -267,8 +294,19 @@ final class StreamClient {
                 driver.onStreamBroken(stream);
                 return;
             }
+            if (failure == StreamFailure.CLOSED
+                    && tcp == null
+                    && driver.tcp() != null
+                    && request instanceof StreamMessage.PushPull) {
+                // A node in the mixed mode cannot know whether a seed has moved to TCP already.
+                new Outgoing(stream, join, to, request, driver.tcp()).begin();
+                return;
+            }
             traffic.count(Traffic.Kind.STREAMS_OUT_FAILED);
-            driver.turn((node, now, out) -> node.onStreamFailed(stream, failure, detail, now, out));
+            StreamFailure told = tcp != null && request instanceof StreamMessage.StreamPing
+                    ? tcp.packets.peers.weigh(stream, to, failure)
+                    : failure;
+            driver.turn((node, now, out) -> node.onStreamFailed(stream, told, detail, now, out));
         }
 
         private void end() {

@@ -4,7 +4,6 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.net.transport.BoundSocket;
-import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.LogLimit;
@@ -151,6 +150,11 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         LinkChannel.sizeReads(channel);
+        TcpTransport tcp = driver.tcp();
+        if (tcp != null) {
+            // A connection for packets is no stream. Its handler stays, to close it after an error or a half-close.
+            channel.pipeline().addLast(tcp.accept(incoming::ended));
+        }
         channel.pipeline().addLast(incoming);
         listening.eventLoop().register(channel).addListener(registered -> {
             if (!registered.isSuccess()) {
@@ -313,10 +317,9 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
             return false;
         }
 
-        private Connection.Listener becomeLink(Connection connection) {
+        private void becomeLink() {
             channel.pipeline().remove(this);
             ended();
-            return driver.onLink(connection);
         }
 
         /** Keeps the stream open, only to hear when it ends. */

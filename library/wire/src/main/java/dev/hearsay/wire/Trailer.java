@@ -51,6 +51,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     private static final int GROUP_BYTES = 8;
     private static final int PROCESS_VERSION = 6;
     private static final int PROCESS_BYTES = 4;
+    private static final int TCP_VERSION = 7;
     private static final Trailer NONE = new Trailer(Collections.emptySet(), 0);
 
     /** Creates the trailer of a member that announces no restart. */
@@ -83,6 +84,7 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
             } else if (version == RESTART_VERSION && end - body == RESTART_BYTES) {
                 restart = Math.min(u16(meta, body), MAX_RESTART_SECONDS);
             } else if (version != DATACENTER_VERSION
+                    && (version != TCP_VERSION || end != body)
                     && (version != VOTERS_VERSION || end - body != VOTERS_BYTES)
                     && (version != PROCESS_VERSION || end - body != PROCESS_BYTES)
                     && (version != NON_VOTER_VERSION || end - body != NON_VOTER_BYTES)
@@ -179,6 +181,20 @@ public record Trailer(Set<Capability> capabilities, int skipped, int restartSeco
     public static int groupVoters(Bytes meta, int group) {
         int body = find(meta, GROUP_VERSION, GROUP_BYTES);
         return body < 0 || s32(meta, body) != group ? 0 : s32(meta, body + Integer.BYTES);
+    }
+
+    /**
+     * Returns the metadata with an empty record of version 7, which says that the member accepts {@link TcpFrame}s.
+     *
+     * @throws IllegalArgumentException if the metadata has no room for it, naming the sizes and the limit
+     */
+    public static Bytes announceTcp(Bytes meta) {
+        return append(meta, "the announcement of the transport", TCP_VERSION, 0, 0);
+    }
+
+    /** Returns whether a member announces the TCP transport. Never throws. */
+    public static boolean acceptsTcp(Bytes meta) {
+        return find(meta, TCP_VERSION, 0) >= 0;
     }
 
     /** Returns where the body of such a record begins, or -1. */

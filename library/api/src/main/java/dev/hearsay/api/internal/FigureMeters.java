@@ -23,6 +23,7 @@ public final class FigureMeters {
             "event_time",
             "guards",
             "health_score",
+            "https_expiry_timestamp_seconds",
             "intent_queue",
             "lag_worst_minute_ms",
             "last_pause_collection_ms",
@@ -53,6 +54,7 @@ public final class FigureMeters {
             "state_store_pending",
             "state_telling",
             "suspicions",
+            "tls_expiry_timestamp_seconds",
             "topic_bytes_retained",
             "updates_queued");
     /** Figures that {@link MemberMeters} has by status. */

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param messages the limits of requests and links
  * @param voters who votes on leases
  * @param datacenter the name that the node announces; empty for none
+ * @param tcp whether the node announces the TCP transport
  * @param bare whether the node runs on bare memberlist, without Serf
  * @param keyringStore saves changed keys; null for none
  * @param callbacks where the application is called
@@ -42,6 +43,7 @@ public record NodeSetup(
         MessageConfig messages,
         Voters voters,
         String datacenter,
+        boolean tcp,
         boolean bare,
         @Nullable KeyringStore keyringStore,
         Callbacks callbacks,
@@ -53,8 +55,8 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        return Trailer.announceDatacenter(
-                voters.announce(name, Tags.encode(tags, Capability.ours(config, state))), datacenter);
+        Bytes meta = voters.announce(name, Tags.encode(tags, Capability.ours(config, state)));
+        return Trailer.announceDatacenter(tcp ? Trailer.announceTcp(meta) : meta, datacenter);
     }
 
     /** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */

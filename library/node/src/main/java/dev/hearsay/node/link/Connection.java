@@ -16,7 +16,10 @@ public interface Connection {
         /** The peer or the network has ended the connection. */
         void onClosed(String reason);
 
-        /** The peer's machine has answered the dial: no process listens there. */
+        /**
+         * The peer's machine has answered the dial: no process listens there. The TCP transport never says so, because a dead
+         * proxy at either end looks the same.
+         */
         default void onRefused(String reason) {
             onClosed(reason);
         }
@@ -29,6 +32,16 @@ public interface Connection {
     interface Dialer {
         /** Starts to connect. The listener's first {@link Listener#onWritable} reports success. */
         Connection dial(Address to, Listener listener);
+    }
+
+    /** Returns whether the peer's certificate lets it act as that member. True if names are not bound to certificates. */
+    default boolean mayBe(String member) {
+        return true;
+    }
+
+    /** Returns whether this side's certificate has been renewed since the connection was made. */
+    default boolean isOutdated() {
+        return false;
     }
 
     /** Whether there is room. Small control chunks may be written without it. */

@@ -346,6 +346,8 @@ public final class Link {
     private void onHello(String from, String to) {
         if (!to.equals(links.self())) {
             refuse("another member has that address");
+        } else if (!requireNonNull(connection).mayBe(from)) {
+            refuse("the certificate does not name '" + from + "'");
         } else if (links.size() > links.config.maxLinks()) {
             refuse("its maxLinks is " + links.config.maxLinks());
         } else {
@@ -416,7 +418,9 @@ public final class Link {
 
         @Override
         public void onWritable() {
-            if (phase == Phase.DIALING) {
+            if (phase == Phase.DIALING && !requireNonNull(connection).mayBe(member)) {
+                fail("its certificate does not name '" + member + "'");
+            } else if (phase == Phase.DIALING) {
                 phase = Phase.AWAITING_WELCOME;
                 control(Chunks.HELLO, Chunks.hello(links.self(), member));
             } else if (phase == Phase.OPEN) {

@@ -39,7 +39,13 @@ public final class Traffic {
         /** Streams this node opened that brought no reply. */
         STREAMS_OUT_FAILED,
         /** Decisions of the application about members that ended in an exception, and so in a refusal. */
-        VETOES_FAILED;
+        VETOES_FAILED,
+        /** Connections that this node dialed for packets. */
+        PACKET_DIALS,
+        /** Handshakes begun, in either direction. */
+        TLS_HANDSHAKES,
+        /** Connections that ended because either side refused the other's TLS. */
+        TLS_FAILURES;
 
         /** Returns the name in lower case. */
         public String key() {

@@ -1,0 +1,112 @@
+package dev.hearsay.net;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.net.tls.Credentials;
+import dev.hearsay.net.tls.TlsGate;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.Traffic;
+import io.netty.channel.Channel;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/** Mutual TLS on all connections of one node, and the renewal of its certificates. On the loop. */
+final class MemberTls {
+    /** Most steps of handshakes that wait for their thread. A further handshake fails. A guess. */
+    private static final int MAX_WAITING_STEPS = 1024;
+
+    private final ChannelContext node;
+    private final Credentials credentials;
+    private final ThreadPoolExecutor handshakes;
+    private final ThreadPoolExecutor reloads;
+    private final Set<TlsGate> gates = new HashSet<>();
+    private final Map<UUID, RenewableLink> links = new HashMap<>();
+
+    MemberTls(ChannelContext node, Credentials credentials) {
+        this.node = node;
+        this.credentials = credentials;
+        ThreadFactory threads = node.resources().workers().forNodes("hearsay-tls");
+        this.handshakes = new ThreadPoolExecutor(
+                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING_STEPS), threads);
+        // A thread of its own, so that a flood of handshakes cannot delay shutting a member out.
+        this.reloads = new ThreadPoolExecutor(
+                1,
+                1,
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(1),
+                threads,
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Returns the gate for a connection that this node dials to that address, or with null for one that it accepts. */
+    TlsGate gate(Channel channel, @Nullable Address to) {
+        TlsGate gate = new TlsGate(
+                channel, credentials, context -> engine(context, to), handshakes, cause -> onRefusal(channel, cause));
+        gates.add(gate);
+        channel.closeFuture().addListener(closed -> gates.remove(gate));
+        node.traffic().count(Traffic.Kind.TLS_HANDSHAKES);
+        return gate;
+    }
+
+    private static SSLEngine engine(SSLContext context, @Nullable Address to) {
+        SSLEngine engine = to == null ? context.createSSLEngine() : context.createSSLEngine(to.host(), to.port());
+        engine.setUseClientMode(to != null);
+        engine.setNeedClientAuth(true);
+        engine.setEnabledProtocols(new String[] {"TLSv1.3"});
+        return engine;
+    }
+
+    private void onRefusal(Channel channel, SSLException cause) {
+        node.traffic().count(Traffic.Kind.TLS_FAILURES);
+        node.driver()
+                .conditions()
+                .observe(
+                        ConditionKind.TLS_REFUSED,
+                        "TLS with " + TcpTransport.peer(channel).host() + " failed: " + cause.getMessage(),
+                        "compare the certificates, CAs and TLS peers of both sides");
+    }
+
+    /** Returns the open links by their secret ids. */
+    Map<UUID, RenewableLink> links() {
+        return links;
+    }
+
+    /** Reloads the credentials and applies them to the open connections, until the node stops. */
+    void poll() {
+        NodeDriver driver = node.driver();
+        SSLContext before = credentials.context();
+        reloads.execute(() -> {
+            credentials.reload(driver.conditions(), ConditionKind.TLS_FILES_UNUSABLE, ConditionKind.TLS_EXPIRING);
+            if (!before.equals(credentials.context())) {
+                driver.execute(this::recheck);
+            }
+        });
+        long second = TimeUnit.SECONDS.toNanos(1);
+        driver.scheduleWithSlack(this::poll, (Credentials.RELOAD_SECONDS - 1) * second, second);
+        recheck();
+    }
+
+    private void recheck() {
+        if (!node.driver().stopped()) {
+            List.copyOf(gates).forEach(TlsGate::recheck);
+            List.copyOf(links.values()).forEach(RenewableLink::renewIfOutdated);
+        }
+    }
+
+    void close() {
+        handshakes.shutdownNow();
+        reloads.shutdown();
+    }
+}

@@ -1,0 +1,172 @@
+package dev.hearsay.net;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.Config;
+import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.wire.TcpFrame;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.util.ReferenceCountUtil;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends packets over TCP, on one connection for each peer. Packets stay losable: they are dropped and counted when a
+ * queue is full, when they have waited a stream timeout, and when their connection ends. On the loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
+final class TcpPackets {
+    /** Most bytes that wait for one peer: here, in Netty and in the kernel, each. A guess. */
+    static final int MAX_QUEUED_BYTES = 64 << 10;
+
+    /** Most connections that are being opened. The oldest makes room, as it probably leads to a dead machine. */
+    static final int MAX_DIALING = 128;
+
+    final TcpPeers<Sender> peers;
+    private final ChannelContext node;
+    private final Config config;
+    private final BiFunction<Address, ChannelHandler, ChannelFuture> connector;
+    private final Set<Sender> dialing = new LinkedHashSet<>();
+    private final Set<Sender> open = new HashSet<>();
+
+    private record Waiting(ByteBuf frame, long since) {}
+
+    TcpPackets(ChannelContext node, BiFunction<Address, ChannelHandler, ChannelFuture> connector) {
+        this.node = node;
+        this.config = node.resources().settings().config;
+        this.connector = connector;
+        this.peers = new TcpPeers<>(config, Sender::close);
+    }
+
+    void send(Address to, byte[] packet) {
+        long now = System.nanoTime();
+        String self = node.driver().snapshot().self().address().toString();
+        byte[] frame = new TcpFrame(self, Bytes.adopt(packet)).encode();
+        peers.use(to, now, () -> new Sender(to)).send(new Waiting(Unpooled.wrappedBuffer(frame), now));
+    }
+
+    /** Returns whether a ping to that address may just have waited for its connection. */
+    boolean isNew(Address to) {
+        Sender sender = peers.find(to);
+        return sender != null && System.nanoTime() - sender.readyAt < config.probeTimeoutNanos();
+    }
+
+    /** Puts an open connection in doubt. One that is still being opened has its own timeout, and keeps its packets. */
+    void onStreamPing(Address to) {
+        if (!dialing.contains(peers.find(to))) {
+            peers.onStreamPing(to, System.nanoTime());
+        }
+    }
+
+    void close() {
+        List.copyOf(open).forEach(Sender::close);
+    }
+
+    /** One connection. It dials with its first packet. */
+    final class Sender extends ChannelInboundHandlerAdapter {
+        private final Address to;
+        private final Deque<Waiting> queue = new ArrayDeque<>(2);
+        private @Nullable ChannelFuture ready;
+        private long readyAt;
+        private int queuedBytes;
+
+        private Sender(Address to) {
+            this.to = to;
+        }
+
+        private void send(Waiting packet) {
+            while (queuedBytes > MAX_QUEUED_BYTES) {
+                take();
+                node.traffic().count(Traffic.Kind.PACKETS_OUT_DROPPED);
+            }
+            queue.add(packet);
+            queuedBytes += packet.frame().readableBytes();
+            if (ready == null) {
+                dial();
+            }
+            drain();
+        }
+
+        private void dial() {
+            if (dialing.size() == MAX_DIALING) {
+                dialing.iterator().next().close();
+            }
+            dialing.add(this);
+            open.add(this);
+            node.traffic().count(Traffic.Kind.PACKET_DIALS);
+            ready = connector.apply(to, this);
+            ready.addListener((ChannelFutureListener) done -> {
+                dialing.remove(this);
+                if (done.isSuccess() && done.channel().isActive()) {
+                    readyAt = System.nanoTime();
+                    done.channel().config().setOption(ChannelOption.SO_SNDBUF, MAX_QUEUED_BYTES);
+
+                    drain();
+                } else {
+                    close();
+                }
+            });
+        }
+
+        private void drain() {
+            while (ready != null && ready.isSuccess() && ready.channel().isWritable() && !queue.isEmpty()) {
+                Waiting next = take();
+                if (System.nanoTime() - next.since() > config.streamTimeoutNanos()) {
+                    node.traffic().count(Traffic.Kind.PACKETS_OUT_DROPPED);
+                } else {
+                    ready.channel().writeAndFlush(next.frame());
+                }
+            }
+        }
+
+        private Waiting take() {
+            queuedBytes -= queue.element().frame().readableBytes();
+            return queue.remove();
+        }
+
+        private void close() {
+            dialing.remove(this);
+            open.remove(this);
+            peers.onClosed(to, this);
+            node.traffic().add(Traffic.Kind.PACKETS_OUT_FAILED, queue.size());
+            queue.clear();
+            if (ready != null && ready.channel().isRegistered()) {
+                ready.channel().close();
+            }
+        }
+
+        @Override
+        public void channelWritabilityChanged(ChannelHandlerContext context) {
+            node.driver().execute(this::drain);
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object bytes) {
+            ReferenceCountUtil.release(bytes);
+        }
+
+        @Override
+        public void channelInactive(ChannelHandlerContext context) {
+            close();
+        }
+
+        @Override
+        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+            close();
+        }
+    }
+}

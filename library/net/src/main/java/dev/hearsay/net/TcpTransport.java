@@ -1,0 +1,260 @@
+package dev.hearsay.net;
+
+import dev.hearsay.TransportMode;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.net.tls.TlsGate;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.Endpoints;
+import dev.hearsay.node.runtime.Traffic;
+import dev.hearsay.node.text.HostPort;
+import dev.hearsay.wire.DropReason;
+import dev.hearsay.wire.TcpFrame;
+import dev.hearsay.wire.Trailer;
+import dev.hearsay.wire.WireException;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ChannelPromise;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.DefaultChannelPromise;
+import io.netty.handler.codec.ByteToMessageDecoder;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.PromiseNotifier;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens and accepts the connections of a node that needs no UDP. Each has TLS if the node has certificates, and then
+ * {@link TcpFrame}s. Packets flow one way, from the side that dialed, so nobody can attract another member's packets by
+ * naming its address. On the loop.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
+final class TcpTransport {
+    /** Most accepted connections for packets. The one that has been silent longest makes room. */
+    static final int MAX_ACCEPTED = 2 * TcpPeers.MAX_OPEN;
+
+    /** The first byte of TLS, and of no stream. */
+    private static final byte TLS_HANDSHAKE = 22;
+
+    private final ChannelContext node;
+    private final PacketChannel receiver;
+    private final MemberTable members;
+    private final boolean mixed;
+    final @Nullable MemberTls tls;
+    final TcpPackets packets;
+
+    /** With their senders, the longest silent first. */
+    private final Map<Channel, Address> accepted = new LinkedHashMap<>();
+
+    TcpTransport(ChannelContext node, PacketChannel receiver, MemberTable members) {
+        NodeSettings settings = node.resources().settings();
+        this.node = node;
+        this.receiver = receiver;
+        this.members = members;
+        this.mixed = settings.transport == TransportMode.MIXED;
+        this.tls = settings.credentials == null ? null : new MemberTls(node, settings.credentials);
+        this.packets = new TcpPackets(node, this::connect);
+    }
+
+    void start() {
+        if (tls != null) {
+            tls.poll();
+            if (mixed) {
+                node.driver()
+                        .conditions()
+                        .raise(
+                                ConditionKind.TLS_OPTIONAL,
+                                "the transport is mixed, so peers without a certificate are admitted",
+                                "restart with the transport tcp once all members have certificates");
+            }
+        }
+    }
+
+    /** Returns whether this transport is the way to an address. Only a node in the mixed mode has another. */
+    boolean carries(Address to) {
+        if (!mixed) {
+            return true;
+        }
+        for (int i = 0; i < members.size(); i++) {
+            if (members.at(i).address().equals(to)) {
+                return Trailer.acceptsTcp(members.at(i).meta());
+            }
+        }
+        return accepted.containsValue(to);
+    }
+
+    /** Opens a connection for a stream or a link. */
+    ChannelFuture openStream(Address to, ChannelHandler handler) {
+        return connect(to, handler).addListener((ChannelFutureListener) ready -> {
+            if (ready.isSuccess()) {
+                ready.channel().write(Unpooled.wrappedBuffer(TcpFrame.STREAM.encode()));
+            }
+        });
+    }
+
+    /** Completes when the peer is admitted, and fails if that takes a stream timeout. */
+    private ChannelFuture connect(Address to, ChannelHandler handler) {
+        ChannelFuture connecting = node.connect(to, handler, true);
+        Channel channel = connecting.channel();
+        ChannelPromise ready =
+                new DefaultChannelPromise(channel, node.resources().lane().loop());
+        connecting.addListener(connected -> {
+            if (!connected.isSuccess() || tls == null) {
+                PromiseNotifier.cascade(false, connecting, ready);
+            } else {
+                TlsGate gate = tls.gate(channel, to);
+                channel.pipeline().addFirst(gate);
+                PromiseNotifier.cascade(false, gate.admission(), ready);
+            }
+        });
+        Runnable cancel = node.driver()
+                .schedule(
+                        () -> ready.tryFailure(new ConnectTimeoutException("timed out")),
+                        node.resources().settings().config.streamTimeoutNanos());
+        return ready.addListener(done -> cancel.run());
+    }
+
+    /**
+     * Returns the first handler of an accepted connection. The handlers behind it get the bytes of a stream, and limit the
+     * time until then.
+     *
+     * @param onPackets runs if the connection turns out to carry packets
+     */
+    ChannelHandler accept(Runnable onPackets) {
+        return new Opening(new Frames(onPackets));
+    }
+
+    void close() {
+        packets.close();
+        List.copyOf(accepted.keySet()).forEach(Channel::close);
+        if (tls != null) {
+            tls.close();
+        }
+    }
+
+    static Address peer(Channel channel) {
+        return Endpoints.toAddress((InetSocketAddress) channel.remoteAddress());
+    }
+
+    /** Tells by the first bytes what the peer speaks. */
+    private final class Opening extends ByteToMessageDecoder {
+        private final Frames frames;
+
+        Opening(Frames frames) {
+            this.frames = frames;
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            if (in.readableBytes() < TcpFrame.PREFIX_BYTES || !context.channel().isActive()) {
+                return;
+            }
+            boolean framed = TcpFrame.begins(in.nioBuffer());
+            boolean secure = !framed && in.getByte(in.readerIndex()) == TLS_HANDSHAKE;
+            if (tls == null ? framed : secure) {
+                context.pipeline().addAfter(context.name(), null, frames);
+                if (tls != null) {
+                    context.pipeline().addAfter(context.name(), null, tls.gate(context.channel(), null));
+                }
+            } else if (!mixed || framed || secure) {
+                node.driver()
+                        .conditions()
+                        .observe(
+                                ConditionKind.TRANSPORT_MISMATCH,
+                                "refused a connection from "
+                                        + peer(context.channel()).host() + ", which "
+                                        + (secure
+                                                ? "uses TLS"
+                                                : tls != null ? "does not use TLS" : "does not use the transport tcp"),
+                                "give both sides the same transport and TLS settings");
+                in.skipBytes(in.readableBytes());
+                context.close();
+                return;
+            }
+            context.pipeline().remove(this);
+        }
+    }
+
+    /** Delivers packets, or steps aside if the first frame begins a stream. */
+    private final class Frames extends ByteToMessageDecoder {
+        private final Runnable onPackets;
+        private @Nullable Address sender;
+
+        Frames(Runnable onPackets) {
+            this.onPackets = onPackets;
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
+            ByteBuffer bytes = in.nioBuffer();
+            try {
+                TcpFrame frame = context.channel().isActive() ? TcpFrame.decode(bytes) : null;
+                if (frame == null) {
+                    return;
+                }
+                in.skipBytes(in.readableBytes() - bytes.remaining());
+                Bytes packet = frame.packet();
+                if (packet != null) {
+                    deliver(context.channel(), frame.sender(), packet);
+                } else if (sender == null) {
+                    context.pipeline().remove(this);
+                } else {
+                    throw new WireException(DropReason.MISPLACED_KIND, "a stream follows packets");
+                }
+            } catch (WireException e) {
+                node.drops().count(e.reason());
+                node.mismatch().onDropped("frame", context.channel().remoteAddress(), e);
+                in.skipBytes(in.readableBytes());
+                context.close();
+            }
+        }
+
+        private void deliver(Channel channel, String stated, Bytes packet) throws WireException {
+            Address from = sender;
+            boolean first = from == null;
+            if (from == null) {
+                from = parseSender(stated, channel);
+                sender = from;
+                onPackets.run();
+                channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+                channel.closeFuture().addListener(closed -> accepted.remove(channel));
+            }
+            accepted.remove(channel);
+            accepted.put(channel, from);
+            if (accepted.size() > MAX_ACCEPTED) {
+                node.traffic().count(Traffic.Kind.STREAMS_IN_DISPLACED);
+                accepted.keySet().iterator().next().close();
+            }
+            packets.peers.onPacket(from);
+            receiver.receive(packet.toArray(), packet.length(), Endpoints.toSocket(from), first || packets.isNew(from));
+            receiver.onBatchEnd();
+        }
+    }
+
+    /** Looks no name up. Alertmanager states its bound address, which may be a wildcard. */
+    private static Address parseSender(String text, Channel channel) throws WireException {
+        try {
+            HostPort stated = HostPort.parse(text, 0);
+            byte[] ip = NetUtil.createByteArrayFromIpAddressString(stated.host());
+            return Address.of(
+                    ip == null || Endpoints.toIp(ip).isAnyLocalAddress()
+                            ? peer(channel).ip()
+                            : ip,
+                    stated.port());
+        } catch (IllegalArgumentException e) {
+            throw new WireException(DropReason.MALFORMED, "a frame's sender is no address");
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package dev.hearsay.net.tls;
+
+import java.io.IOException;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.List;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
+
+/** Judges chains by the rules, with the CAs and the denied names of one moment. Its refusals name the cause. */
+record Trust(PeerRules rules, List<X509Certificate> authorities, NamePatterns denied) implements X509TrustManager {
+    /** What the JDK calls the key exchange of TLS 1.3. */
+    private static final String AUTH_TYPE = "UNKNOWN";
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(List.of(chain), true);
+    }
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
+        check(List.of(chain), false);
+    }
+
+    /** Names none. A client then presents its certificate anyway, and the refusal can say what is wrong with it. */
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+        return new X509Certificate[0];
+    }
+
+    void check(List<X509Certificate> chain, boolean client) throws CertificateException {
+        checkDates(chain);
+        X509Certificate leaf = chain.get(0);
+        try {
+            X509Certificate[] all = chain.toArray(new X509Certificate[0]);
+            if (client) {
+                validator().checkClientTrusted(all, AUTH_TYPE);
+            } else {
+                validator().checkServerTrusted(all, AUTH_TYPE);
+            }
+        } catch (GeneralSecurityException | IOException | RuntimeException e) {
+            String cause = String.valueOf(e.getMessage()).replaceFirst(".*Exception: ", "");
+            throw new CertificateException(
+                    NamePatterns.describe(leaf) + ", issued by " + leaf.getIssuerX500Principal()
+                            + ", is not trusted by " + rules.authorities().name() + " (" + cause + ")",
+                    e);
+        }
+        NamePatterns allowed = rules.allowed();
+        if (allowed != null && !allowed.matches(leaf)) {
+            throw new CertificateException(
+                    NamePatterns.describe(leaf) + " has no subject alternative name that the TLS peers allow");
+        }
+        if (denied.matches(leaf)) {
+            throw new CertificateException(NamePatterns.describe(leaf) + " is shut out by "
+                    + rules.denied().name());
+        }
+    }
+
+    static void checkDates(List<X509Certificate> chain) throws CertificateException {
+        for (X509Certificate each : chain) {
+            if (!isCurrent(each)) {
+                throw new CertificateException(NamePatterns.describe(each)
+                        + (Instant.now().isAfter(end(each))
+                                ? " expired at " + end(each)
+                                : " is not valid before " + each.getNotBefore().toInstant()));
+            }
+        }
+    }
+
+    static boolean isCurrent(X509Certificate certificate) {
+        Instant now = Instant.now();
+        return !now.isBefore(certificate.getNotBefore().toInstant()) && !now.isAfter(end(certificate));
+    }
+
+    static Instant end(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    private X509TrustManager validator() throws GeneralSecurityException, IOException {
+        if (authorities.isEmpty()) {
+            throw new CertificateException("each CA there has expired or is not valid yet");
+        }
+        KeyStore store = KeyStore.getInstance("JKS");
+        store.load(null, null);
+        for (X509Certificate authority : authorities) {
+            store.setCertificateEntry("ca" + store.size(), authority);
+        }
+        TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+        factory.init(store);
+        return (X509TrustManager) factory.getTrustManagers()[0];
+    }
+}

@@ -1,0 +1,110 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.HearsayException;
+import dev.hearsay.TlsConfig;
+import dev.hearsay.TransportMode;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CertificatesTest {
+    @TempDir
+    Path folder;
+
+    private TestCa ca;
+
+    @BeforeEach
+    void makeCa() throws IOException {
+        ca = new TestCa(folder);
+    }
+
+    private static void assertJoins(TlsConfig tls) throws Exception {
+        try (Nodes nodes = new Nodes()) {
+            Nodes.join(
+                    nodes.start(Nodes.builder("a").tls(tls)),
+                    nodes.start(Nodes.builder("b").tls(tls)));
+        }
+    }
+
+    private static void assertRefused(TlsConfig tls, String file, String cause) {
+        String message = assertThrows(
+                        HearsayException.class,
+                        () -> Nodes.builder("a").tls(tls).start())
+                .getMessage();
+        assertTrue(message.contains(file) && message.contains(cause), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "rsa:2048, RSA PRIVATE KEY, UTF-8",
+        "rsa:2048, PRIVATE KEY, UTF-16",
+        TestCa.EC + ", EC PRIVATE KEY, UTF-16LE",
+        "ec -pkeyopt ec_paramgen_curve:P-384, EC PRIVATE KEY, ISO-8859-1",
+        "ed25519, PRIVATE KEY, UTF-8"
+    })
+    void keysAreReadInEachEncodingWithCrlfAndTextInFront(String kind, String label, String charset) throws Exception {
+        Path issued = ca.issue("a", kind, -60, 3600);
+        TestCa.openssl(
+                issued, "pkey -in tls.key -out converted" + (label.equals("PRIVATE KEY") ? "" : " -traditional"));
+        String key = Files.readString(issued.resolve("converted"));
+        assertTrue(key.startsWith("-----BEGIN " + label));
+        Files.writeString(
+                issued.resolve("tls.key"), ("Schlüssel\n\n" + key).replace("\n", "\r\n"), Charset.forName(charset));
+        assertJoins(TestCa.config(issued));
+    }
+
+    @Test
+    void aChainLeadsToTheSecondOfTwoCasInPemAndPkcs12() throws Exception {
+        TestCa intermediate = ca.intermediate();
+        Path issued = TestCa.trusting(intermediate.issue("a"), new TestCa(folder), ca);
+        assertRefused(TestCa.config(issued), "ca.crt", "is not trusted");
+        Files.write(
+                issued.resolve("tls.crt"), Files.readAllBytes(intermediate.certificate()), StandardOpenOption.APPEND);
+        assertJoins(TestCa.config(issued).withPeers("spiffe://test/ns/*"));
+        TestCa.openssl(issued, "pkcs12 -export -in tls.crt -inkey tls.key -out tls.p12 -passout pass:right");
+        assertJoins(TlsConfig.pkcs12(issued.resolve("tls.p12"), "right", ca.certificate())
+                .withPeers("other, A.TEST"));
+        assertRefused(
+                TlsConfig.pkcs12(issued.resolve("tls.p12"), "wrong", ca.certificate())
+                        .withPeers("*.test"),
+                "tls.p12",
+                "password");
+    }
+
+    @Test
+    void aWrongDateNameOrKeyIsRefusedWithFileAndCause() throws Exception {
+        assertRefused(TestCa.config(ca.issue("a", TestCa.EC, -60, -30)), "tls.crt", "expired at");
+        assertRefused(TestCa.config(ca.issue("a", TestCa.EC, 3600, 7200)), "tls.crt", "not valid before");
+        assertRefused(TestCa.config(ca.issue("a.below")), "tls.crt", "no subject alternative name");
+        Path issued = ca.issue("b");
+        TlsConfig tls = TestCa.config(issued);
+        assertRefused(tls.withPeers("member", "spiffe://test/*", "*"), "tls.crt", "no subject alternative name");
+        assertRefused(tls.withMemberName("{member}.test"), "tls.crt", "lacks this member's name, a.test");
+        assertRefused(tls.withDenyFile(folder.resolve("denied")), "denied", "does not exist");
+        TestCa.openssl(issued, "ecparam -genkey -name prime256v1 -out tls.key");
+        assertRefused(tls, "tls.key", "does not belong");
+        TestCa.openssl(issued, "genpkey -algorithm ed25519 -aes256 -pass pass:secret -out tls.key");
+        assertRefused(tls, "tls.key", "encrypted");
+        Files.writeString(issued.resolve("ca.crt"), "\n-----BEGIN CERTIFICATE-----\nAAAA");
+        assertRefused(tls, "ca.crt", "line 2 has no end");
+    }
+
+    @Test
+    void tlsNeedsPeersAndTcp() throws Exception {
+        assertThrows(
+                IllegalArgumentException.class, Nodes.builder("a").tls(TlsConfig.pem(folder, folder, folder))::start);
+        assertThrows(
+                IllegalArgumentException.class,
+                Nodes.builder("a").tls(TestCa.config(ca.issue("a"))).transport(TransportMode.UDP)::start);
+    }
+}

@@ -1,0 +1,194 @@
+package dev.hearsay.net;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.TlsConfig;
+import dev.hearsay.TransportMode;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Conditions;
+import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Config;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class MutualTlsTest {
+    @TempDir
+    Path folder;
+
+    private final Nodes nodes = Nodes.onOneLoop();
+    private TestCa ca;
+
+    @BeforeEach
+    void makeCa() throws IOException {
+        ca = new TestCa(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        nodes.close();
+    }
+
+    private Cluster start(String name, TlsConfig tls) {
+        Cluster node = nodes.start(Nodes.builder(name)
+                .config(Config.lan())
+                .messages(MessageConfig.DEFAULTS.withTimeout(Duration.ofMinutes(1)))
+                .tls(tls));
+        node.onRequest("echo", request -> request.payload());
+        return node;
+    }
+
+    private static void awaitCondition(Cluster node, String name, String detail) {
+        Await.until(
+                () -> name + " with '" + detail + "' in " + Conditions.of(node).current(),
+                () -> Conditions.of(node).current().stream()
+                        .anyMatch(each ->
+                                each.name().equals(name) && each.detail().contains(detail)));
+    }
+
+    private static String failedJoin(Cluster node, Cluster seed) {
+        JoinResult result = node.join(Nodes.address(seed)).join();
+        assertEquals(0, result.contacted());
+        return result.failures();
+    }
+
+    private static String failedRequest(Cluster from, String to) {
+        return assertThrows(CompletionException.class, from.request(to, "echo", new byte[1])::join)
+                .getMessage();
+    }
+
+    @Test
+    void aWrongCaOrNameIsRefusedInBothDirections() throws Exception {
+        Cluster a = start("a", TestCa.config(ca.issue("a")).withPeers("a.test"));
+        TestCa other = new TestCa(folder);
+        Map.of(
+                        "is not trusted by",
+                        start("b", TestCa.config(TestCa.trusting(other.issue("a"), ca, other))),
+                        "no subject alternative name",
+                        start("c", TestCa.config(ca.issue("c"))))
+                .forEach((cause, stranger) -> {
+                    failedJoin(stranger, a);
+                    awaitCondition(a, "tls_refused", cause);
+                    String told = failedJoin(a, stranger);
+                    assertTrue(told.contains(cause), told);
+                    awaitCondition(stranger, "tls_refused", "");
+                });
+        assertEquals(1, a.members().size());
+    }
+
+    @Test
+    void aPeerWithoutTlsOrWithoutACertificateIsRefused() throws Exception {
+        Cluster a = start("a", TestCa.config(ca.issue("a")));
+        for (TransportMode mode : TransportMode.values()) {
+            Cluster plain = nodes.start(Nodes.builder("b").transport(mode));
+            failedJoin(plain, a);
+            failedJoin(a, plain);
+        }
+        awaitCondition(a, "transport_mismatch", "does not use TLS");
+        SSLContext anonymous = SSLContext.getInstance("TLS");
+        anonymous.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        try (Socket socket = anonymous.getSocketFactory().createSocket("127.0.0.1", Nodes.port(a))) {
+            assertThrows(IOException.class, socket.getInputStream()::read);
+        }
+        awaitCondition(a, "tls_refused", "Empty client certificate chain");
+        // It has no UDP socket.
+        new DatagramSocket(a.self().address()).close();
+    }
+
+    @Test
+    void aBoundNameNeedsItsCertificate() throws Exception {
+        Cluster a = start("a", TestCa.config(ca.issue("a")).withMemberName("{member}.test"));
+        TlsConfig ofB = TestCa.config(ca.issue("b"));
+        Cluster b = start("b", ofB);
+        Cluster c = start("c", ofB);
+        Nodes.join(a, b);
+        Nodes.join(a, c);
+        assertEquals(4 << 20, b.request("a", "echo", new byte[4 << 20]).join().length);
+        assertTrue(failedRequest(c, "a").contains("does not name 'c'"));
+        assertTrue(failedRequest(a, "c").contains("does not name 'c'"));
+    }
+
+    @Test
+    void aDeniedMemberLosesItsConnectionsEvenWhileTheKeyFileIsBroken() throws Exception {
+        Path denied = Files.writeString(folder.resolve("denied"), "");
+        Path issued = ca.issue("a");
+        Cluster a = start("a", TestCa.config(issued).withDenyFile(denied));
+        Cluster b = start("b", TestCa.config(ca.issue("b")));
+        Nodes.join(b, a);
+        b.request("a", "echo", new byte[1]).join();
+        Files.writeString(issued.resolve("tls.key"), "");
+        Files.writeString(denied, "\uFEFF# Lost\r\nB.test\r\n");
+        awaitCondition(a, "tls_files_unusable", "tls.key");
+        Await.until("the link is closed", () -> Nodes.stat(a, "hearsay.links") == 0);
+        failedRequest(b, "a");
+        failedJoin(b, a);
+        assertTrue(failedJoin(a, b).contains("is shut out by"));
+        Nodes.join(start("c", TestCa.config(ca.issue("c"))), a);
+    }
+
+    @Test
+    void aConnectionEndsWithItsCertificate() throws Exception {
+        Cluster a = start("a", TestCa.config(ca.issue("a")));
+        Nodes.join(start("warm", TestCa.config(ca.issue("warm"))), a);
+        Cluster b = start("b", TestCa.config(ca.issue("b", TestCa.EC, -3600, 10)));
+        Nodes.join(b, a);
+        b.request("a", "echo", new byte[1]).join();
+        awaitCondition(b, "tls_expiring", "tls.crt");
+        Await.until("the link is closed", () -> Nodes.stat(a, "hearsay.links") == 0);
+        assertTrue(failedJoin(a, b).contains("expired at"));
+    }
+
+    @Test
+    void stalledHandshakesKeepNoMemberOut() throws Exception {
+        TlsConfig tls = TestCa.config(ca.issue("a"));
+        Cluster a = start("a", tls);
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            for (int i = 0; i < StreamServer.MAX_OPEN + 20; i++) {
+                stalled.add(new Socket(InetAddress.getLoopbackAddress(), Nodes.port(a)));
+                stalled.get(i).getOutputStream().write(new byte[] {22, 3, 3, 1, 0, 1});
+            }
+            Nodes.join(start("b", tls), a);
+            Await.until("the oldest made room", () -> Nodes.stat(a, "hearsay.streams_in_displaced") >= 20);
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
+        }
+    }
+
+    @Test
+    void packetsForAPeerThatNeverAnswersAreDropped() throws Exception {
+        NetCluster a = (NetCluster) start("a", TestCa.config(ca.issue("a")));
+        try (ServerSocket silent = Nodes.silent()) {
+            Address to = Address.ipv4(127, 0, 0, 1, silent.getLocalPort());
+            a.execute(() -> {
+                for (int i = 0; i < 100; i++) {
+                    a.tcp().packets.send(to, new byte[TcpPackets.MAX_QUEUED_BYTES / 10]);
+                }
+            });
+            Await.until("all but a queue are dropped", () -> Nodes.stat(a, "hearsay.packets_out_dropped") == 90);
+        }
+    }
+}
