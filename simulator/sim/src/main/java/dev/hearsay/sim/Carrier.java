@@ -50,6 +50,16 @@ final class Carrier {
             engine.carried(from, to, message, LOST);
             return;
         }
+        if (engine.tcp().enabled()) {
+            long takes = engine.tcp().carry(from, to, fate);
+            engine.carried(from, to, message, takes < 0 ? LOST : uplink + takes);
+            if (takes < 0) {
+                traffic.packetsLost++;
+            } else {
+                put(engine.now() + uplink + takes, to, from, new Packet(from.address(), carried, bytes, kind, hash));
+            }
+            return;
+        }
         if (links.stopsPacket(from.index(), to.index(), bytes) || links.lost(path, from.index(), to.index(), fate)) {
             traffic.packetsLost++;
             engine.carried(from, to, message, LOST);

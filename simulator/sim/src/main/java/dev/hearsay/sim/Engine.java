@@ -33,6 +33,7 @@ final class Engine {
     private final Links links;
     private final NetworkCounters traffic = new NetworkCounters();
     private final Carrier carrier;
+    private final TcpNetwork tcp = new TcpNetwork(this);
     private @Nullable Invariants invariants;
     private long now;
     private long inputs;
@@ -303,6 +304,10 @@ final class Engine {
         for (int i = 0; i < listeners.size(); i++) {
             listeners.get(i).onCarried(from, to, message, nanos);
         }
+    }
+
+    TcpNetwork tcp() {
+        return tcp;
     }
 
     Carrier carrier() {

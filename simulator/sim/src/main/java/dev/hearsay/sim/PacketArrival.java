@@ -45,6 +45,9 @@ final class PacketArrival extends Input {
     void deliver(SimProcess to, long localNow) {
         node.packetsReceived++;
         node.bytesReceived += bytes;
+        if (to.tcpPeers != null) {
+            to.tcpPeers.onPacket(source);
+        }
         // Nothing is encrypted here: an answer may be as long as its packet.
         to.core().onMessage(source, message, engine.sizes().packet(message), localNow, to);
     }

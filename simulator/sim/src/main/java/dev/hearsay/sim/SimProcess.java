@@ -7,10 +7,12 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.detector.TcpPeers;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A running process: the protocol's state machine on a machine, from its start until it is killed or has left. */
 final class SimProcess implements Outbox {
@@ -22,6 +24,9 @@ final class SimProcess implements Outbox {
     // Held streams of both directions, in the order in which an ending process closes them.
     private final Map<Long, Stream> held = new LinkedHashMap<>();
     private long lastStream = Node.ACCEPTED_STREAMS;
+
+    /** Null over UDP. */
+    @Nullable TcpPeers<TcpNetwork.Pipe> tcpPeers;
 
     SimProcess(Engine engine, SimNode node, Node core) {
         this.engine = engine;
@@ -66,6 +71,9 @@ final class SimProcess implements Outbox {
     void closeStreams() {
         held.forEach((number, stream) -> stream.close(opened(number)));
         held.clear();
+        if (engine.tcp().enabled()) {
+            engine.tcp().disconnect(node);
+        }
     }
 
     /** Forgets a stream whose opener no longer waits. */
@@ -82,6 +90,9 @@ final class SimProcess implements Outbox {
     public void open(long stream, Address to, StreamMessage request) {
         Stream opened = new Stream(engine, this, stream, to, engine.carry(node, engine.at(to), request));
         opened.limit();
+        if (engine.tcp().enabled()) {
+            engine.tcp().onStream(this, to, request);
+        }
         if (request.holds()) {
             hold(stream, opened);
         }

@@ -443,4 +443,9 @@ public final class Simulation {
     public Totals totals() {
         return engine.totals();
     }
+
+    /** Returns the model of the TCP transport, which is off until it is enabled. */
+    public TcpNetwork tcp() {
+        return engine.tcp();
+    }
 }

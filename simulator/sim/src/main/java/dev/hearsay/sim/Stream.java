@@ -24,6 +24,9 @@ final class Stream {
     /** Stands for a broken stream among the ordinals of failures. */
     private static final long BROKEN = -2;
 
+    /** How long a dead proxy takes to fail a dial. */
+    private static final long PROXY_NANOS = 500_000;
+
     private static final int CONNECT = 1;
     private static final int ACCEPT = 2;
     private static final int REQUEST = 3;
@@ -88,7 +91,11 @@ final class Stream {
 
     /** Begins the handshake. */
     void connect() {
-        if (target != null) {
+        SimNode from = opener.node();
+        StreamFailure byProxy = target == null ? null : engine.tcp().proxyFailure(from, target);
+        if (byProxy != null) {
+            engine.add(new Answer(engine.now() + PROXY_NANOS, from.index(), from.nextSequence(), null, byProxy));
+        } else if (target != null) {
             step(CONNECT, opener.node(), target);
         }
     }
@@ -222,7 +229,7 @@ final class Stream {
             }
             acceptor = destination.process();
             if (acceptor == null) {
-                answer(destination, null, StreamFailure.REFUSED);
+                answer(destination, null, engine.tcp().nobodyListens());
             } else {
                 step(ACCEPT, destination, source);
             }
@@ -360,7 +367,10 @@ final class Stream {
             } else if (failure == null) {
                 to.core().onStreamSent(id, localNow, to);
             } else {
-                to.core().onStreamFailed(id, failure, failure.text(), localNow, to);
+                StreamFailure told = engine.tcp().enabled() && request instanceof StreamMessage.StreamPing
+                        ? engine.tcp().peers(to).weigh(id, address, failure)
+                        : failure;
+                to.core().onStreamFailed(id, told, failure.text(), localNow, to);
             }
         }
 

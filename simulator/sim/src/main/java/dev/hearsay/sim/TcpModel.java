@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.StreamFailure;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,16 @@ public final class TcpModel {
     /** Returns the machine with this address, or null. */
     public @Nullable SimNode at(Address address) {
         return engine.at(address);
+    }
+
+    /** Returns whether the members use the TCP transport. */
+    public boolean isOnlyTransport() {
+        return engine.tcp().enabled();
+    }
+
+    /** Returns how a dead proxy fails a connection; null if there is none. */
+    public @Nullable StreamFailure proxyFailure(SimNode from, SimNode to) {
+        return engine.tcp().proxyFailure(from, to);
     }
 
     /** Sends and counts bytes. Returns the nanoseconds until all have arrived, or -1 if the sender must try again. */

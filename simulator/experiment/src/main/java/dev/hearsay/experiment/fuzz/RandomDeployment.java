@@ -53,6 +53,7 @@ final class RandomDeployment {
         List<Object> faults = tempo == Tempo.SECONDS
                 ? DenseFaults.make(dice, members)
                 : new RandomOperations(dice, members, stores, tempo, avoided).make(favored, thin);
+        RandomTransport.draw(number, root, faults, !avoided.contains(Disturbance.Kind.CUT));
         if (!faults.isEmpty()) {
             root.put("faults", faults);
         }

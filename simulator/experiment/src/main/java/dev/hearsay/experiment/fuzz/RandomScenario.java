@@ -51,7 +51,7 @@ public final class RandomScenario {
         if (most < FEWEST || most > MOST) {
             throw new IllegalArgumentException("members " + most + ": must be " + FEWEST + " to " + MOST);
         }
-        return new RandomScenario(number, most).make();
+        return new RandomScenario(number, most).make(number);
     }
 
     /** Returns the names that the fuzzer chooses from: {@value #PROTOCOL}, and the workloads of the library. */
@@ -84,7 +84,7 @@ public final class RandomScenario {
                 number, most, Stream.of(types.get(first), second).distinct().toList());
     }
 
-    private String make() {
+    private String make(long number) {
         root.put("duration", ConvergenceBound.LONG);
         cluster();
         boolean wan = dice.chance(20);
@@ -102,6 +102,7 @@ public final class RandomScenario {
         }
         putUnlessEmpty(root, "network", network);
         List<Object> faults = new RandomFaults(dice, members, zones).make();
+        RandomTransport.draw(number, root, faults, true);
         if (!faults.isEmpty()) {
             root.put("faults", faults);
         }

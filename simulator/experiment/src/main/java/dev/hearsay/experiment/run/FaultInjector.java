@@ -201,6 +201,9 @@ final class FaultInjector {
             return cut.from().isRest()
                     ? until -> cut(cluster.sim.cuts()::oneWay, other, named)
                     : until -> cut(cluster.sim.cuts()::oneWay, named, other);
+        } else if (action instanceof Fault.KillProxy kill) {
+            BitSet who = choose(kill.who(), random);
+            return until -> killProxies(who);
         } else if (action instanceof Fault.CutLink link) {
             BitSet one = choose(link.one(), random);
             BitSet other = choose(link.other(), one, random);
@@ -290,6 +293,13 @@ final class FaultInjector {
                     ends.add(cluster.processes.disturb(Kind.CUT_LINK, both));
                 }));
         return () -> ends.forEach(Runnable::run);
+    }
+
+    private Runnable killProxies(BitSet who) {
+        List<Cut> cuts = who.stream().mapToObj(cluster.sim.tcp()::killProxy).toList();
+        BitSet bothSides = new BitSet();
+        bothSides.set(0, cluster.sim.nodes().size());
+        return touching(bothSides, Kind.CUT, "was cut off", members -> cuts.forEach(Cut::heal));
     }
 
     private List<SimNode> nodes(BitSet indexes) {

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.run;
 
+import dev.hearsay.experiment.scenario.NetworkPlan;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
@@ -28,6 +29,9 @@ final class ScenarioCluster {
                         new LibraryProcesses(scenario, deployment, seed, member -> kill(only(member), false)))
                 .orElseGet(() -> new BareProcesses(scenario, seed, truth));
         this.sim = processes.simulation();
+        if (scenario.network().transport() != NetworkPlan.Transport.UDP) {
+            sim.tcp().enable(scenario.network().transport() == NetworkPlan.Transport.PROXIED);
+        }
         this.detections = new Detections(members, truth, this::believesAlive);
         this.story = new MemberStory("n" + scenario.members().watch());
     }

@@ -108,6 +108,9 @@ public record Fault(int line, When when, Action action, String text) {
     /** Something on the way breaks all held streams. */
     public record BreakStreams(MemberSelector who) implements Action {}
 
+    /** The sidecars of these members die. Their processes run on. */
+    public record KillProxy(MemberSelector who) implements Action, Disruptive {}
+
     /** Each input takes processes that long. */
     public record Slow(MemberSelector who, Duration input) implements Action, Disruptive {}
 

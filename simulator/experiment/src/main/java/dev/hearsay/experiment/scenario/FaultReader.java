@@ -107,6 +107,7 @@ final class FaultReader {
         actions.put("cut", mapping(FaultReader::cut));
         actions.put("degrade", mapping(FaultReader::degrade));
         actions.put("break-streams", (at, key) -> new Fault.BreakStreams(at.who(key)));
+        actions.put("kill-proxy", (at, key) -> new Fault.KillProxy(at.who(key)));
         actions.put("slow", mapping(FaultReader::slow));
         actions.put("drift", mapping(FaultReader::drift));
         actions.put("network", mapping(FaultReader::network));

@@ -6,6 +6,7 @@ import dev.hearsay.sim.Zones;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -18,7 +19,15 @@ import java.util.regex.Pattern;
  * @param base between any two members, unless their zones say otherwise
  * @param between what is different between two zones, or inside one, in the order of the file: later ones win
  */
-public record NetworkPlan(Network base, List<Between> between) {
+public record NetworkPlan(Network base, List<Between> between, Transport transport) {
+    /** How packets travel. */
+    public enum Transport {
+        UDP,
+        TCP,
+        /** TCP, with a sidecar beside each member. */
+        PROXIED
+    }
+
     private static final Pattern SPAN = Pattern.compile("(heavy\\s+)?(\\S+)\\s*\\.\\.\\s*(\\S+)");
 
     private static final Quantity<Latency> LATENCY = new Quantity<>(
@@ -58,8 +67,12 @@ public record NetworkPlan(Network base, List<Between> between) {
         for (Section each : section.sections("between")) {
             between(each, members, between);
         }
+        Transport transport = section.value(
+                "transport",
+                Transport.UDP,
+                Quantity.oneOf(List.of(Transport.values()), each -> each.name().toLowerCase(Locale.ROOT)));
         section.end();
-        return new NetworkPlan(base.apply(preset), List.copyOf(between));
+        return new NetworkPlan(base.apply(preset), List.copyOf(between), transport);
     }
 
     private static void between(Section section, Members members, List<Between> between) {

@@ -44,6 +44,10 @@ public final class ScenarioFile {
         settings.end();
         NetworkPlan network = NetworkPlan.read(root.section("network"), members);
         List<Fault> faults = FaultReader.read(root.sections("faults"), members, duration);
+        if (network.transport() != NetworkPlan.Transport.PROXIED
+                && faults.stream().anyMatch(fault -> fault.action() instanceof Fault.KillProxy)) {
+            root.problem("faults", "kill-proxy needs 'transport: proxied' in the section network");
+        }
         Section work = root.section("workload");
         Workload workload = Workload.read(work, members, duration);
         Optional<Deployment> deployment = Deployment.read(cluster, work, members, faults);

@@ -90,6 +90,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.voters().apply(node.index()),
                 "",
                 false,
+                false,
                 null,
                 callbacks,
                 callbacks.following());

@@ -3,6 +3,7 @@ package dev.hearsay.sim.cluster;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.core.StreamFailure;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.TcpModel;
@@ -73,12 +74,18 @@ final class VirtualConnection implements Connection {
             far.listener = acceptor.accept(far);
             far.send(FRAMING_BYTES, () -> tell(Listener::onWritable));
         } else {
-            far.send(
-                    FRAMING_BYTES,
-                    () -> tell(last -> {
-                        listener = null;
-                        last.onRefused("connection refused");
-                    }));
+            far.send(FRAMING_BYTES, this::refuse);
+        }
+    }
+
+    private void refuse() {
+        if (tcp.isOnlyTransport()) {
+            end("connection refused");
+        } else {
+            tell(last -> {
+                listener = null;
+                last.onRefused("connection refused");
+            });
         }
     }
 
@@ -151,6 +158,11 @@ final class VirtualConnection implements Connection {
     }
 
     private void transmit(int earlierRetries) {
+        StreamFailure byProxy = tcp.proxyFailure(process.node(), remote);
+        if (byProxy != null) {
+            breakAtProxy(byProxy);
+            return;
+        }
         Timeline timeline = process.timeline();
         for (int retries = earlierRetries; !unsent.isEmpty(); retries = 0) {
             long delay = drops() != dropsBefore
@@ -163,6 +175,20 @@ final class VirtualConnection implements Connection {
             travelling.add(unsent.remove());
             lastArrival = Math.max(lastArrival, timeline.now() + delay);
             timeline.schedule(remote, lastArrival - timeline.now(), this::arrive);
+        }
+    }
+
+    /** What is unsent stays in the queue, so that nothing follows it. */
+    private void breakAtProxy(StreamFailure failure) {
+        long delay = tcp.latency(process.node(), remote);
+        VirtualConnection other = peer;
+        process.later(
+                delay,
+                other == null && failure == StreamFailure.REFUSED
+                        ? this::refuse
+                        : () -> end("the connection was closed"));
+        if (other != null) {
+            other.process.later(delay, () -> other.end("the connection was closed"));
         }
     }
 
