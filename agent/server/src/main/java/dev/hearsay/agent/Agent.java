@@ -1,8 +1,10 @@
 package dev.hearsay.agent;
 
 import dev.hearsay.HearsayException;
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigSource;
+import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.discovery.Discovery;
 import dev.hearsay.agent.discovery.MovingDiscovery;
@@ -61,6 +63,7 @@ public final class Agent {
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
 
     private volatile @Nullable DnsServer dnsServer;
+    private volatile HttpSecurity security = HttpSecurity.NONE;
 
     /**
      * Prepares an agent without starting it.
@@ -99,8 +102,10 @@ public final class Agent {
     private int startAndWait() {
         startSyslog();
         List<String> remembered = Joining.remembered(settings);
+        security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
+        started.push(security.watch(cluster.conditions()));
         Joining joining = new Joining(cluster, settings, lifecycle);
         started.push(joining);
         if (settings.has(Setting.DISCOVER)) {
@@ -131,7 +136,7 @@ public final class Agent {
                         ? Leases.of(cluster).ready()
                         : CompletableFuture.completedFuture(null);
         HttpHost host = new HttpHost(
-                cluster, settings, lifecycle, gate, voting, current, () -> figures(cluster, handlers, rpc));
+                cluster, settings, lifecycle, gate, voting, current, security, () -> figures(cluster, handlers, rpc));
         HttpServers http = HttpServers.start(cluster, host, reloading);
         started.push(http);
         Banner.print(out, settings, cluster, rpc.address(), http);
@@ -273,6 +278,7 @@ public final class Agent {
 
     private Map<String, Long> counters(EventHandlers handlers) {
         Map<String, Long> counters = new LinkedHashMap<>(handlers.counters());
+        counters.putAll(security.figures());
         if (dnsServer != null) {
             counters.putAll(dnsServer.counters());
         }

@@ -1,6 +1,8 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.TransportMode;
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.consul.ConsulServer;
 import dev.hearsay.agent.http.HttpServer;
@@ -9,6 +11,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.node.text.HostPort;
 import java.io.PrintStream;
 import java.net.InetSocketAddress;
+import java.util.Locale;
 
 /** Prints the summary that an agent shows once it runs, in Serf's layout. */
 final class Banner {
@@ -35,7 +38,15 @@ final class Banner {
         if (probes != null) {
             row(out, "Probe addr", listening(probes.address()));
         }
-        row(out, "Encrypted", String.valueOf(settings.has(Setting.ENCRYPT)));
+        SecuritySettings security = new SecuritySettings(settings);
+        boolean tls = settings.has(Setting.TLS_CERT);
+        if (security.https()) {
+            row(out, "HTTPS", "true");
+        }
+        if (security.transport() != TransportMode.UDP) {
+            row(out, "Transport", security.transport().name().toLowerCase(Locale.ROOT) + (tls ? ", mutual TLS" : ""));
+        }
+        row(out, "Encrypted", String.valueOf(settings.has(Setting.ENCRYPT) || security.requiresTls()));
         row(out, "Snapshot", String.valueOf(settings.has(Setting.SNAPSHOT)));
         row(out, "Profile", settings.text(Setting.PROFILE));
         row(out, "Message Compression Enabled", String.valueOf(settings.on(Setting.ENABLE_COMPRESSION)));

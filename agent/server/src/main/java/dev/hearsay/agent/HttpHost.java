@@ -1,5 +1,6 @@
 package dev.hearsay.agent;
 
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
@@ -24,6 +25,7 @@ record HttpHost(
         JoinGate gate,
         CompletableFuture<Void> voting,
         CurrentSettings current,
+        HttpSecurity security,
         Supplier<Map<String, ?>> counted)
         implements RunningAgent {
 

@@ -55,6 +55,7 @@ record HttpServers(
                 host.settings().text(Setting.DATACENTER),
                 host.cluster().services(),
                 host::token,
+                host.security(),
                 host.gate()::isOpen,
                 host.settings().on(Setting.CONSUL_ALLOW_CONSISTENT),
                 reloading::run);

@@ -3,6 +3,7 @@ package dev.hearsay.agent;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.service.ScriptChecks;
 import dev.hearsay.agent.state.KeyringFile;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +55,9 @@ final class NodeStart {
                 .validateNames(settings.on(Setting.VALIDATE_NODE_NAMES))
                 .scriptChecks(settings.scriptChecks() != ScriptChecks.OFF)
                 .state(settings.state());
+        SecuritySettings security = new SecuritySettings(settings);
+        builder.transport(security.transport());
+        Optional.ofNullable(security.tls()).ifPresent(builder::tls);
         if (settings.has(Setting.LEASE_GROUP)) {
             builder.leaseGroup(settings.text(Setting.LEASE_GROUP));
         }

@@ -41,14 +41,17 @@ public final class AgentSettings {
 
     /**
      * Returns these settings with the reloadable values of the others. HTTP keeps its address during a reload. So if the others
-     * turn HTTP off or move it to loopback and have no token, the old token stays.
+     * turn HTTP off or move it to loopback and have no token, the old token stays. It also stays if they replace
+     * it with an access file, which needs a restart.
      */
     public AgentSettings reloaded(AgentSettings others) {
         Map<Setting, Object> changed = new EnumMap<>(values);
         boolean keepsToken = has(Setting.HTTP_TOKEN)
                 && !others.has(Setting.HTTP_TOKEN)
+                && !has(Setting.HTTP_ACCESS_FILE)
                 && httpListeners().stream()
                         .anyMatch(listener -> !others.has(listener)
+                                || others.has(Setting.HTTP_ACCESS_FILE)
                                 || !address(listener).resolved().getAddress().isLoopbackAddress());
         for (Setting setting : Setting.values()) {
             if (setting.row().reloaded && !(keepsToken && setting == Setting.HTTP_TOKEN)) {

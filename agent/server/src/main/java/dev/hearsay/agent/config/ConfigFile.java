@@ -120,12 +120,11 @@ final class ConfigFile {
             JsonToken token = parser.nextToken();
             if (setting != null) {
                 readSetting(setting, line);
-            } else if (token == JsonToken.START_OBJECT
-                    && group.isEmpty()
-                    && (Setting.isGroup(key) || ConsulKey.isGroup(key))) {
+            } else if (token == JsonToken.START_OBJECT && (Setting.isGroup(key) || ConsulKey.isGroup(key))) {
+                String outer = group;
                 group = key + ".";
                 readObject();
-                group = "";
+                group = outer;
             } else if (consul != null) {
                 readConsulKey(consul, line);
             } else if (group.isEmpty() && ConsulKey.isGroup(key)) {
@@ -159,7 +158,11 @@ final class ConfigFile {
             readSetting(setting, line);
         } else if (parser.currentToken() != JsonToken.VALUE_NULL) {
             boolean port = consul.use() == ConsulKey.Use.PORT;
-            if (!isText() && !(port && parser.currentToken().isNumeric())) {
+            if (consul.use() == ConsulKey.Use.TLS && !parser.currentToken().isScalarValue()) {
+                mistakes.add(wrong("expected: a text in quotes, true or false"));
+            } else if (consul.use() != ConsulKey.Use.TLS
+                    && !isText()
+                    && !(port && parser.currentToken().isNumeric())) {
                 mistakes.add(wrong(port ? "expected: a port, or -1 for none" : "expected: an address, in quotes"));
             } else if (!parser.getText().isEmpty()) {
                 addresses.take(new RawValue(setting, key, place(line), List.of(parser.getText()), Map.of(), null));

@@ -40,7 +40,7 @@ final class ConsulAddresses {
         wanted = true;
     }
 
-    /** Takes a host or a port. A later one replaces an earlier one. */
+    /** Takes a host, a port or a key of TLS. A later one replaces an earlier one. */
     void take(RawValue part) {
         parts.put(part.name().toLowerCase(Locale.ROOT), part);
     }
@@ -50,7 +50,11 @@ final class ConsulAddresses {
         if (wanted) {
             mistakes.check(() -> add(settings, Setting.BIND, "ports.serf_lan", "serf_lan", "bind_addr"));
             mistakes.check(() -> add(settings, Setting.ADVERTISE, "", "advertise_addr"));
-            mistakes.check(() -> add(settings, Setting.CONSUL_ADDR, "ports.http", "addresses.http", "client_addr"));
+            ConsulTls tls = new ConsulTls(parts, settings, mistakes);
+            mistakes.check(tls::apply);
+            String scheme = tls.hasPort("ports.https") ? "https" : "http";
+            mistakes.check(
+                    () -> add(settings, Setting.CONSUL_ADDR, "ports." + scheme, "addresses." + scheme, "client_addr"));
             mistakes.check(() -> add(settings, Setting.DNS_ADDR, "ports.dns", "addresses.dns", "client_addr"));
             warnOfConsulsPort(settings);
         }
@@ -92,7 +96,9 @@ final class ConsulAddresses {
     }
 
     private static boolean hasToken(SettingsBuilder settings) {
-        return settings.last(Setting.HTTP_TOKEN) != null || settings.last(Setting.HTTP_TOKEN_FILE) != null;
+        return settings.last(Setting.HTTP_TOKEN) != null
+                || settings.last(Setting.HTTP_TOKEN_FILE) != null
+                || settings.last(Setting.HTTP_ACCESS_FILE) != null;
     }
 
     private static int port(RawValue port) throws ConfigException {

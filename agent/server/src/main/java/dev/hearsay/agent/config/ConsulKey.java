@@ -21,6 +21,8 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
         HOST,
         /** The port of such an address. */
         PORT,
+        /** A key that {@link ConsulTls} reads. */
+        TLS,
         /** Costs a warning: the agent does its work without it. */
         IGNORED,
         /** An error: the agent would be less safe than the file says, or would omit work. */
@@ -39,10 +41,11 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
         add(Use.ALIAS, Setting.STATSITE_ADDR, "telemetry.statsite_address");
         add(Use.HOST, Setting.BIND, "bind_addr serf_lan");
         add(Use.HOST, Setting.ADVERTISE, "advertise_addr");
-        add(Use.HOST, Setting.CONSUL_ADDR, "client_addr addresses.http");
+        add(Use.HOST, Setting.CONSUL_ADDR, "client_addr addresses.http addresses.https");
         add(Use.HOST, Setting.DNS_ADDR, "addresses.dns");
         add(Use.PORT, Setting.BIND, "ports.serf_lan");
-        add(Use.PORT, Setting.CONSUL_ADDR, "ports.http");
+        add(Use.PORT, Setting.CONSUL_ADDR, "ports.http ports.https");
+        add(Use.TLS, Setting.HTTPS, ConsulTls.KEYS + " " + ConsulTls.AGENT_KEYS);
         add(Use.PORT, Setting.DNS_ADDR, "ports.dns");
 
         add(Use.IGNORED, "Hearsay has no servers, and every member holds the data", """
@@ -66,7 +69,7 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 dns_config limits node_id disable_host_node_id pid_file enable_debug disable_update_check disable_remote_exec
                 disable_anonymous_signature disable_keyring_file disable_http_unprintable_char_filter discard_check_output
                 check_output_max_size check_update_interval default_query_time max_query_time advertise_reconnect_timeout
-                advertise_addr_ipv4 advertise_addr_ipv6 tagged_addresses locality license_path reporting addresses.https""");
+                advertise_addr_ipv4 advertise_addr_ipv6 tagged_addresses locality license_path reporting""");
 
         add(
                 Use.REFUSED,
@@ -75,10 +78,9 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
                 acl acl_datacenter acl_default_policy acl_down_policy acl_token acl_agent_token acl_master_token acl_ttl""");
         add(
                 Use.REFUSED,
-                "Hearsay has no TLS: encrypt protects all traffic between members, and HTTPS needs a proxy",
+                "HTTPS takes cert_file, key_file, ca_file and verify_incoming, and TLS between agents takes tls_cert",
                 """
-                tls ports.https auto_encrypt auto_config ca_file ca_path cert_file key_file tls_min_version tls_cipher_suites
-                verify_incoming verify_incoming_rpc verify_incoming_https verify_outgoing verify_server_hostname
+                tls auto_encrypt auto_config ca_path tls_cipher_suites
                 tls_prefer_server_cipher_suites enable_agent_tls_for_checks""");
         add(Use.REFUSED, "Hearsay has no service mesh", "connect config_entries");
         add(Use.REFUSED, "a cluster is one datacenter and one pool", """
@@ -108,7 +110,8 @@ record ConsulKey(Use use, @Nullable Setting setting, String reason) {
     /** Returns the meaning of a key in either letter case; null if Consul does not have it. A dot stands for an inner object. */
     static @Nullable ConsulKey find(String key) {
         String name = key.toLowerCase(Locale.ROOT);
-        return ALL.getOrDefault(name, name.startsWith("telemetry.") ? ALL.get("telemetry") : null);
+        return ALL.getOrDefault(
+                name, name.matches("(telemetry|tls)\\..*") ? ALL.get(name.substring(0, name.indexOf('.'))) : null);
     }
 
     /** Returns whether the key holds an object whose keys have meanings of their own. */

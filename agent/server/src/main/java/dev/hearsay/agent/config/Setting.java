@@ -162,6 +162,26 @@ public enum Setting {
                     "A file with that token, which keeps it out of the process list. HUP reads it again.")
             .key("A file that holds this secret, instead of http_token. HUP reads it again.")
             .example("/etc/hearsay/http-token")),
+    HTTP_ACCESS_FILE(file("http_access_file")
+            .flag(
+                    "-http-access-file",
+                    "FILE",
+                    "Named tokens for HTTP, one a line: NAME read|service|admin TOKEN. Read every 5s.")
+            .example("/etc/hearsay/access")),
+    HTTPS(onOff("https", false)
+            .flag("-https", "Answers only HTTPS at -http-addr and -consul-addr, with -https-cert or else -tls-cert.")),
+    HTTPS_CERT(file("https_cert")
+            .flag("-https-cert", "FILE", "The certificate for HTTPS, in the forms of -tls-cert. Implies -https.")
+            .example("/etc/hearsay/https/tls.crt")),
+    HTTPS_KEY(file("https_key")
+            .flag("-https-key", "FILE", "The key of -https-cert, in PEM.")
+            .example("/etc/hearsay/https/tls.key")),
+    HTTPS_CLIENT_CA(file("https_client_ca")
+            .flag(
+                    "-https-client-ca",
+                    "FILE",
+                    "Clients of HTTPS need a certificate from one of these CAs, besides any token.")
+            .example("/etc/hearsay/https/ca.crt")),
     PROBE_ADDR(text("probe_addr", "off")
             .as(text -> HostPort.of(HostPort.parse(text, 7475).resolved()))
             .orOff()
@@ -361,6 +381,38 @@ public enum Setting {
             .flag(
                     "-encrypt-verify-outgoing",
                     "With keys: whether to encrypt what is sent. false only while keys are rolled out.")),
+    TRANSPORT(choice("transport", "", "udp|tcp|mixed")
+            .flag(
+                    "-transport",
+                    "tcp needs no UDP; mixed moves a running cluster there. Default: udp, or tcp with -tls-cert.")
+            .example("tcp")),
+    TLS_CERT(file("tls_cert")
+            .flag(
+                    "-tls-cert",
+                    "FILE",
+                    "Turns on mutual TLS between members: this one's chain in PEM, or PKCS#12. Read every 5s.")
+            .example("/etc/hearsay/tls/tls.crt")),
+    TLS_KEY(file("tls_key")
+            .flag("-tls-key", "FILE", "The key of -tls-cert, in PEM. Omit it for PKCS#12.")
+            .example("/etc/hearsay/tls/tls.key")),
+    TLS_CA(file("tls_ca")
+            .flag("-tls-ca", "FILE", "The CAs that sign the members' certificates.")
+            .example("/etc/hearsay/tls/ca.crt")),
+    TLS_PEERS(list("tls_peers", RawValue::texts)
+            .flag(
+                    "-tls-peers",
+                    "PATTERN,...",
+                    "The DNS, URI or IP names of the certificates that may join. Required with TLS.")
+            .example("['*.orders.shop.svc']")),
+    TLS_NAME(text("tls_name", "")
+            .flag("-tls-name", "TEMPLATE", "Binds each member's name to its certificate, as {member}.orders.shop.svc.")
+            .example("'{member}.orders.shop.svc'")),
+    TLS_DENY_FILE(file("tls_deny_file")
+            .flag("-tls-deny-file", "FILE", "Shuts out the certificates with these names, one a line. Read every 5s.")
+            .example("/etc/hearsay/tls/denied")),
+    TLS_PASSWORD_FILE(file("tls_password_file")
+            .flag("-tls-password-file", "FILE", "A file with the password of PKCS#12 files.")
+            .example("/etc/hearsay/tls/password")),
     LABEL(text("label", "")
             .as(Setting::label)
             .flag("-label", "NAME", "Talks only to members with the same label. Serf's own agents have none.")

@@ -117,6 +117,7 @@ final class SettingsBuilder {
         mistakes.check(this::mdns, Setting.DISCOVER, Setting.MDNS_IFACE);
         mistakes.check(this::services, Setting.STATE, Setting.ENABLE_SCRIPT_CHECKS, Setting.ENABLE_LOCAL_SCRIPT_CHECKS);
         mistakes.check(this::a2aCard, Setting.A2A_CARD);
+        new SecuritySettings(settings).check(mistakes);
         dataDir();
         mistakes.check(this::servicesFile, Setting.SERVICES_FILE);
         mistakes.refuse();
@@ -329,7 +330,9 @@ final class SettingsBuilder {
             values.put(Setting.HTTP_TOKEN, read(Setting.HTTP_TOKEN_FILE, TokenFile::read));
         }
         for (Setting listener : settings.httpListeners()) {
-            if (!resolve(listener).getAddress().isLoopbackAddress() && !settings.has(Setting.HTTP_TOKEN)) {
+            if (!resolve(listener).getAddress().isLoopbackAddress()
+                    && !settings.has(Setting.HTTP_TOKEN)
+                    && !settings.has(Setting.HTTP_ACCESS_FILE)) {
                 throw invalid(
                         listener,
                         settings.address(listener).toString(),

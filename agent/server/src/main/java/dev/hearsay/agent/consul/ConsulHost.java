@@ -1,5 +1,6 @@
 package dev.hearsay.agent.consul;
 
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.service.AgentServices;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -18,6 +19,7 @@ public record ConsulHost(
         String datacenter,
         AgentServices services,
         Supplier<String> token,
+        HttpSecurity security,
         BooleanSupplier ready,
         boolean allowConsistent,
         Supplier<List<String>> reload) {}

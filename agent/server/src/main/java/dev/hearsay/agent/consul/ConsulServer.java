@@ -29,10 +29,12 @@ import java.util.List;
  */
 public final class ConsulServer implements AutoCloseable {
     private final HttpListener listener;
+    final Routes routes;
     private final List<Cluster.Subscription> subscriptions;
 
-    private ConsulServer(HttpListener listener, List<Cluster.Subscription> subscriptions) {
+    private ConsulServer(HttpListener listener, Routes routes, List<Cluster.Subscription> subscriptions) {
         this.listener = listener;
+        this.routes = routes;
         this.subscriptions = subscriptions;
     }
 
@@ -66,8 +68,8 @@ public final class ConsulServer implements AutoCloseable {
                 cluster.services().watchAll(names -> queries.changed(Topic.CATALOG)),
                 events.watch(() -> queries.changed(Topic.EVENTS)),
                 kv.watch(() -> queries.changed(Topic.KV)));
-        listener.accept(new Connections(new AccessRules(at, host.token()), routes));
-        return new ConsulServer(listener, subscriptions);
+        listener.accept(new Connections(new AccessRules(at, host.token(), host.security()), routes));
+        return new ConsulServer(listener, routes, subscriptions);
     }
 
     /** Returns where it listens. */

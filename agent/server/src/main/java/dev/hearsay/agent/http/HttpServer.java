@@ -122,8 +122,12 @@ public final class HttpServer implements AutoCloseable {
 
     private synchronized void dispatch() {
         if (!closed) {
-            dispatcher =
-                    Dispatcher.start(socket, limits, metrics().http(), new AccessRules(address, agent::token), table());
+            dispatcher = Dispatcher.start(
+                    socket,
+                    limits,
+                    metrics().http(),
+                    new AccessRules(address, agent::token, agent.security()),
+                    table());
         }
     }
 

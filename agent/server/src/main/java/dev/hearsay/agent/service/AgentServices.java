@@ -3,6 +3,7 @@ package dev.hearsay.agent.service;
 import dev.hearsay.HearsayException;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.CheckState;
@@ -47,8 +48,12 @@ public final class AgentServices implements Services, AutoCloseable {
     private final Duration minDeregisterAfter;
     private final @Nullable Path file;
     private final ScriptChecks scripts;
-    private final ScheduledThreadPoolExecutor thread =
-            new ScheduledThreadPoolExecutor(1, DaemonThreads.named("services"));
+    private final ScheduledThreadPoolExecutor thread;
+    private final Token token;
+
+    /** This object, or the one that it is a view of. */
+    private final AgentServices owner;
+
     private final Semaphore room = new Semaphore(MAX_PENDING);
     private final AtomicBoolean sweepDue = new AtomicBoolean();
 
@@ -66,7 +71,29 @@ public final class AgentServices implements Services, AutoCloseable {
         this.node = node;
         this.file = file;
         this.scripts = scripts;
+        this.token = Token.NOT_NEEDED;
+        this.owner = this;
+        this.thread = new ScheduledThreadPoolExecutor(1, DaemonThreads.named("services"));
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    private AgentServices(AgentServices owner, Token token) {
+        this.minDeregisterAfter = owner.minDeregisterAfter;
+        this.node = owner.node;
+        this.file = owner.file;
+        this.scripts = owner.scripts;
+        this.thread = owner.thread;
+        this.token = token;
+        this.owner = owner;
+    }
+
+    /** Returns a view for a client's changes, which fail unless its token allows them. Check and change are one step. */
+    public AgentServices as(Token client) {
+        return new AgentServices(owner, client);
+    }
+
+    private ServiceRights rights() {
+        return new ServiceRights(token, owner.registrar());
     }
 
     /**
@@ -91,47 +118,47 @@ public final class AgentServices implements Services, AutoCloseable {
 
     @Override
     public CompletableFuture<Void> register(Registration registration) {
-        return run(() -> registrar().register(registration, null));
+        return run(() -> rights().toRegister(registration).register(registration, null));
     }
 
     /** Registers a service as Consul does: the other checks that clients have given it stay. */
     public CompletableFuture<Void> registerKeepingChecks(Registration registration) {
-        return run(() -> registrar().registerKeepingChecks(registration));
+        return run(() -> rights().toRegister(registration).registerKeepingChecks(registration));
     }
 
     @Override
     public CompletableFuture<Void> registerInMaintenance(Registration registration, String reason) {
-        return run(() -> registrar().register(registration, reason));
+        return run(() -> rights().toRegister(registration).register(registration, reason));
     }
 
     @Override
     public CompletableFuture<Boolean> deregister(String serviceId) {
-        return call(() -> registrar().deregister(serviceId));
+        return owner.call(() -> rights().toChange(serviceId).deregister(serviceId));
     }
 
     @Override
     public CompletableFuture<Void> addCheck(String serviceId, Check check) {
-        return run(() -> registrar().addCheck(serviceId, check));
+        return run(() -> rights().toDefine(serviceId, List.of(check)).addCheck(serviceId, check));
     }
 
     @Override
     public CompletableFuture<Boolean> removeCheck(String checkId) {
-        return call(() -> registrar().removeCheck(checkId));
+        return owner.call(() -> rights().toChangeCheck(checkId).removeCheck(checkId));
     }
 
     @Override
     public CompletableFuture<Void> report(String checkId, HealthStatus status, String output) {
-        return run(() -> registrar().report(checkId, status, output));
+        return run(() -> rights().toChangeCheck(checkId).report(checkId, status, output));
     }
 
     @Override
     public CompletableFuture<Void> beginMaintenance(String serviceId, String reason) {
-        return run(() -> registrar().maintenance(serviceId, reason));
+        return run(() -> rights().toChange(serviceId).maintenance(serviceId, reason));
     }
 
     @Override
     public CompletableFuture<Void> endMaintenance(String serviceId) {
-        return run(() -> registrar().maintenance(serviceId, null));
+        return run(() -> rights().toChange(serviceId).maintenance(serviceId, null));
     }
 
     @Override
@@ -230,7 +257,7 @@ public final class AgentServices implements Services, AutoCloseable {
     }
 
     private CompletableFuture<Void> run(Runnable change) {
-        return call(() -> {
+        return owner.call(() -> {
             change.run();
             return null;
         });

@@ -382,4 +382,22 @@ final class Registrar {
     private static String subject(String serviceId) {
         return serviceId.isEmpty() ? "this member" : "service '" + serviceId + "'";
     }
+
+    /** Returns the names under which a service's id is running or saved. */
+    Stream<String> namesOf(String serviceId) {
+        return Stream.concat(
+                        node.registrations().stream().map(Registration::service),
+                        Stream.ofNullable(saved.entry(serviceId).service()))
+                .filter(service -> service.id().equals(serviceId))
+                .map(Service::name);
+    }
+
+    /** Returns the ids of the services for which a check is running or saved. */
+    Stream<String> ownersOf(String checkId) {
+        return Stream.concat(
+                node.localChecks().stream()
+                        .filter(check -> check.id().equals(checkId))
+                        .map(CheckState::serviceId),
+                saved.serviceIds().stream().filter(id -> isFromClient(id, checkId)));
+    }
 }

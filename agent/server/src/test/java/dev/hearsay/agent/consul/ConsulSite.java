@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hearsay.Hearsay;
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.consul.http.ConsulJson;
 import dev.hearsay.agent.service.AgentServices;
 import dev.hearsay.agent.service.ScriptChecks;
@@ -33,13 +34,17 @@ final class ConsulSite implements AutoCloseable {
     final AtomicReference<List<String>> mistakes = new AtomicReference<>(List.of());
 
     private final AgentServices services;
-    private final ConsulServer server;
+    final ConsulServer server;
 
     ConsulSite(String name) throws IOException {
         this(name, false);
     }
 
     ConsulSite(String name, boolean allowConsistent) throws IOException {
+        this(name, allowConsistent, HttpSecurity.NONE);
+    }
+
+    ConsulSite(String name, boolean allowConsistent, HttpSecurity security) throws IOException {
         cluster = Hearsay.builder()
                 .name(name)
                 .bind("127.0.0.1", 0)
@@ -49,7 +54,7 @@ final class ConsulSite implements AutoCloseable {
         server = ConsulServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 cluster,
-                new ConsulHost("dc1", services, token::get, ready::get, allowConsistent, mistakes::get));
+                new ConsulHost("dc1", services, token::get, security, ready::get, allowConsistent, mistakes::get));
     }
 
     record Answer(int status, String head, String body) {

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http;
 
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
@@ -21,6 +22,8 @@ public final class FakeHost implements RunningAgent {
     public final AtomicInteger exits = new AtomicInteger();
     /** What requests must present; empty for nothing. */
     public volatile String token = "";
+
+    public volatile HttpSecurity security = HttpSecurity.NONE;
     /** Why it is not ready; empty if it is. */
     public volatile String notReady = "";
 
@@ -85,5 +88,10 @@ public final class FakeHost implements RunningAgent {
     @Override
     public String token() {
         return token;
+    }
+
+    @Override
+    public HttpSecurity security() {
+        return security;
     }
 }

@@ -37,6 +37,7 @@ public final class Connections extends ChannelInitializer<Channel> {
 
     @Override
     protected void initChannel(Channel channel) {
+        access.secure(channel);
         if (open == MAX_CONNECTIONS) {
             Reply full = Reply.text(429, "The agent has " + MAX_CONNECTIONS + " connections already")
                     .withHeader("Connection", "close");

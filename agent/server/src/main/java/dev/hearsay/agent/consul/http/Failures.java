@@ -1,6 +1,7 @@
 package dev.hearsay.agent.consul.http;
 
 import dev.hearsay.agent.Causes;
+import dev.hearsay.agent.access.Forbidden;
 import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.StateOverrun;
@@ -24,6 +25,9 @@ final class Failures {
         String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         if (failure instanceof StateOverrun || failure instanceof StoreOverrun) {
             return Reply.text(429, message).withHeader("Retry-After", "1");
+        }
+        if (failure instanceof Forbidden) {
+            return Reply.text(403, "Permission denied: " + message);
         }
         if (failure instanceof ServicesUnavailable) {
             return Reply.text(503, message);

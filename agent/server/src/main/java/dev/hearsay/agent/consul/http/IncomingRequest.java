@@ -2,6 +2,7 @@ package dev.hearsay.agent.consul.http;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.http.server.HttpConnection;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -15,6 +16,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.LastHttpContent;
 import java.io.ByteArrayOutputStream;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,7 @@ final class IncomingRequest implements HttpConnection.Incoming {
     private final ByteArrayOutputStream body = new ByteArrayOutputStream(0);
     private @Nullable Request request;
     private @Nullable Refusal refusal;
+    private Supplier<@Nullable Token> tokenLookUp = () -> null;
     /** Set when its turn begins. */
     private @Nullable CompletableFuture<Reply> answer;
 
@@ -91,12 +94,31 @@ final class IncomingRequest implements HttpConnection.Incoming {
     @Override
     public void start() {
         server.release(body.size());
+        // Again, because a client may take minutes over its body.
+        Token token = tokenLookUp.get();
+        if (token != null) {
+            connection.closeIfRevoked(token, tokenLookUp);
+        } else if (refusal == null) {
+            refusal = withoutToken();
+        }
         answer = refusal != null
                 ? CompletableFuture.failedFuture(refusal)
-                : server.routes.answer(requireNonNull(request).withBody(body.toByteArray()));
+                : server.routes.answer(
+                        requireNonNull(request).withToken(requireNonNull(token)).withBody(body.toByteArray()));
         var unused = answer.whenComplete((reply, failure) -> {
-            if (!aborted) {
-                send(failure == null ? reply : Failures.reply(failure));
+            Reply sent = aborted ? null : failure == null ? reply : Failures.reply(failure);
+            if (request != null) {
+                server.access
+                        .audit()
+                        .record(
+                                token,
+                                connection.client(),
+                                request.method(),
+                                request.path(),
+                                sent == null ? 0 : sent.status());
+            }
+            if (sent != null) {
+                send(sent);
             }
         });
         if (connection.isInputClosed()) {
@@ -141,9 +163,13 @@ final class IncomingRequest implements HttpConnection.Incoming {
         readsChunks = head.protocolVersion().isKeepAliveDefault();
         keepAlive = readsChunks && HttpUtil.isKeepAlive(head);
         request = Request.of(head.method().name(), head.uri(), head.headers().get("Accept", ""));
-        String denial = server.access.consulDenial(head.headers(), request.first("token"));
+        String denial = server.access.consulDenial(head.headers());
         if (denial != null) {
             throw new Refusal(403, "Permission denied: " + denial);
+        }
+        tokenLookUp = server.access.consulToken(head.headers(), request.first("token"));
+        if (tokenLookUp.get() == null) {
+            throw withoutToken();
         }
         checkLength(HttpUtil.getContentLength(head, 0L));
         if (HttpUtil.is100ContinueExpected(head) && connection.pending() == 1) {
@@ -167,6 +193,10 @@ final class IncomingRequest implements HttpConnection.Incoming {
     private void abandon() {
         complete = true;
         keepAlive = false;
+    }
+
+    private static Refusal withoutToken() {
+        return new Refusal(403, "Permission denied: send the agent's HTTP token in the header X-Consul-Token");
     }
 
     private static void checkLength(long bytes) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.node.text.Durations;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.io.IOException;
@@ -34,7 +35,8 @@ public record Request(
         String name,
         Map<String, List<String>> parameters,
         boolean acceptsText,
-        byte[] body) {
+        byte[] body,
+        Token token) {
     /** Consul's default for {@code ?wait}. */
     static final Duration DEFAULT_WAIT = Duration.ofMinutes(5);
     /** Consul's limit for {@code ?wait}. */
@@ -62,7 +64,13 @@ public record Request(
             String text = new String(uri.getBytes(ISO_8859_1), UTF_8);
             QueryStringDecoder decoder = new QueryStringDecoder(text, UTF_8, true, Integer.MAX_VALUE, true);
             return new Request(
-                    method, decoder.path(), "", decoder.parameters(), accept.startsWith("text/plain"), new byte[0]);
+                    method,
+                    decoder.path(),
+                    "",
+                    decoder.parameters(),
+                    accept.startsWith("text/plain"),
+                    new byte[0],
+                    Token.PUBLIC);
         } catch (IllegalArgumentException e) {
             // The decoder's message repeats the URL, and with it a token.
             throw new Refusal(400, "Invalid URL escape: write % as %25");
@@ -70,15 +78,19 @@ public record Request(
     }
 
     Request withBody(byte[] other) {
-        return new Request(method, path, name, parameters, acceptsText, other);
+        return new Request(method, path, name, parameters, acceptsText, other, token);
+    }
+
+    Request withToken(Token other) {
+        return new Request(method, path, name, parameters, acceptsText, body, other);
     }
 
     Request withName(String other) {
-        return new Request(method, path, other, parameters, acceptsText, body);
+        return new Request(method, path, other, parameters, acceptsText, body, token);
     }
 
     Request withPath(String other) {
-        return new Request(method, other, name, parameters, acceptsText, body);
+        return new Request(method, other, name, parameters, acceptsText, body, token);
     }
 
     /** Returns the name, which must not be empty; {@code what} describes it in the refusal. */

@@ -1,6 +1,8 @@
 package dev.hearsay.agent.consul.http;
 
+import dev.hearsay.agent.access.RouteScopes;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +76,13 @@ public final class Routes {
         return answer;
     }
 
+    /** Returns each route as its method, a blank and its path. */
+    public List<String> list() {
+        return handlers.entrySet().stream()
+                .flatMap(route -> route.getValue().keySet().stream().map(method -> method + " " + route.getKey()))
+                .toList();
+    }
+
     /** Returns whether the node has the cluster's data. */
     public boolean ready() {
         return ready.getAsBoolean();
@@ -104,6 +113,7 @@ public final class Routes {
                             .withHeader(
                                     "Allow", String.join(",", route.getValue().keySet())));
                 } else {
+                    RouteScopes.CONSUL.authorize(request.token(), request.method(), path);
                     handler.handle(request.withName(request.path().substring(path.length())), answer);
                 }
                 return;

@@ -47,6 +47,8 @@ public final class KvRoutes {
     }
 
     private Lookup<?> read(Request request) {
+        request.token().requireKey(request.name());
+        request.token().requireKey(clean(request.name()));
         if (request.flag("keys")) {
             return new Lookup<>(KV, () -> find(request.name(), store::below), tree -> keys(request, tree));
         }

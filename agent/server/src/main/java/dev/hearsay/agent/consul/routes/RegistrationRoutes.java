@@ -38,11 +38,17 @@ public final class RegistrationRoutes {
 
     public void addTo(Routes routes) {
         put(routes, "service/register", this::register);
-        put(routes, "service/deregister/", request -> remove(request, "service", services::deregister));
+        put(
+                routes,
+                "service/deregister/",
+                request -> remove(request, "service", services.as(request.token())::deregister));
         put(routes, "service/maintenance/", request -> maintenance(request, request.requiredName("service ID")));
         put(routes, "maintenance", request -> maintenance(request, Services.WHOLE_MEMBER));
         put(routes, "check/register", this::addCheck);
-        put(routes, "check/deregister/", request -> remove(request, "check", services::removeCheck));
+        put(
+                routes,
+                "check/deregister/",
+                request -> remove(request, "check", services.as(request.token())::removeCheck));
         put(routes, "check/pass/", request -> report(request, HealthStatus.PASSING, request.first("note")));
         put(routes, "check/warn/", request -> report(request, HealthStatus.WARNING, request.first("note")));
         put(routes, "check/fail/", request -> report(request, HealthStatus.CRITICAL, request.first("note")));
@@ -56,8 +62,8 @@ public final class RegistrationRoutes {
     private CompletableFuture<Void> register(Request request) {
         Registration registration = ServiceDefinitions.LENIENT.service(request.object(), this::warn);
         return request.flag("replace-existing-checks")
-                ? services.register(registration)
-                : services.registerKeepingChecks(registration);
+                ? services.as(request.token()).register(registration)
+                : services.as(request.token()).registerKeepingChecks(registration);
     }
 
     private void warn(DefinitionException ignored) {
@@ -82,7 +88,7 @@ public final class RegistrationRoutes {
 
     private CompletableFuture<Void> addCheck(Request request) {
         var definition = ServiceDefinitions.LENIENT.check(request.object(), this::warn);
-        return services.addCheck(definition.serviceId(), definition.check());
+        return services.as(request.token()).addCheck(definition.serviceId(), definition.check());
     }
 
     private CompletableFuture<Void> maintenance(Request request, String serviceId) {
@@ -90,8 +96,8 @@ public final class RegistrationRoutes {
             throw new Refusal(400, "Missing value for enable");
         }
         return request.flag("enable")
-                ? services.beginMaintenance(serviceId, request.first("reason"))
-                : services.endMaintenance(serviceId);
+                ? services.as(request.token()).beginMaintenance(serviceId, request.first("reason"))
+                : services.as(request.token()).endMaintenance(serviceId);
     }
 
     private CompletableFuture<Void> update(Request request) {
@@ -101,7 +107,7 @@ public final class RegistrationRoutes {
 
     private CompletableFuture<Void> report(Request request, HealthStatus status, String output) {
         String id = request.requiredName("check ID");
-        return services.report(id, status, output).exceptionallyCompose(failure -> {
+        return services.as(request.token()).report(id, status, output).exceptionallyCompose(failure -> {
             boolean unknown =
                     failure instanceof NoSuchElementException || failure.getCause() instanceof NoSuchElementException;
             // Spring Cloud then registers again. Its older versions do so only on 500, not on 404.

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http.json;
 
+import dev.hearsay.agent.access.Forbidden;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -97,5 +98,10 @@ public final class Problem extends Exception {
                 String message,
 
                 @Field(value = "The field or parameter that was wrong, if it was one", optional = true) @Nullable String field) {}
+    }
+
+    /** Returns the refusal of a token that does not allow the request. */
+    public static Problem forbidden(Forbidden cause) {
+        return new Problem(403, "forbidden", String.valueOf(cause.getMessage()));
     }
 }

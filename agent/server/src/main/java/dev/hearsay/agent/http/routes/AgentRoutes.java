@@ -6,6 +6,7 @@ import static io.netty.handler.codec.http.HttpMethod.PUT;
 
 import dev.hearsay.agent.Version;
 import dev.hearsay.agent.config.AgentSettings;
+import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.MemberBody;
@@ -179,7 +180,7 @@ final class AgentRoutes {
                 settings.has(Setting.ADVERTISE) ? advertise(settings.address(Setting.ADVERTISE)) : "",
                 HostPort.of(settings.address(Setting.RPC_ADDR).resolved()).toString(),
                 settings.text(Setting.PROFILE),
-                cluster.wire().keyring() != null,
+                cluster.wire().keyring() != null || new SecuritySettings(settings).requiresTls(),
                 cluster.wire().compress(),
                 cluster.wire().label().length() > 0,
                 settings.has(Setting.SNAPSHOT),

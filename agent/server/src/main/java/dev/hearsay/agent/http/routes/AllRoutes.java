@@ -6,7 +6,7 @@ import java.util.List;
 
 /**
  * Lists all of an agent's routes, in the order of the documents. To add routes, write a class that makes its
- * {@link Route}s, and add one line here. The OpenAPI document, the checks of parameters and bodies, and the metrics
+ * {@link Route}s, add one line here, and give them scopes in {@code RouteScopes}. The OpenAPI document, the checks of parameters and bodies, and the metrics
  * follow from that.
  */
 public final class AllRoutes {

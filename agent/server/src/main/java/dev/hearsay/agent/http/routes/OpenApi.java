@@ -4,6 +4,8 @@ import static dev.hearsay.agent.lean.GoJson.object;
 import static io.netty.handler.codec.http.HttpMethod.GET;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.agent.access.RouteScopes;
+import dev.hearsay.agent.access.Scope;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.json.Schemas;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -73,6 +76,10 @@ final class OpenApi {
     private static Map<String, Object> operation(Route route, Schemas schemas) {
         Map<String, Object> operation = new LinkedHashMap<>();
         operation.put("summary", route.summary());
+        operation.put(
+                "x-scope",
+                Objects.requireNonNullElse(RouteScopes.OWN.find(route.method().name(), route.path()), Scope.ADMIN)
+                        .text());
         List<Object> parameters = new ArrayList<>();
         Matcher braces = IN_BRACES.matcher(route.path());
         while (braces.find()) {

@@ -5,11 +5,13 @@ import static io.netty.handler.codec.http.HttpMethod.DELETE;
 import static io.netty.handler.codec.http.HttpMethod.POST;
 import static io.netty.handler.codec.http.HttpMethod.PUT;
 
+import dev.hearsay.agent.access.Scope;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.Problem;
 import dev.hearsay.agent.http.routes.StateCall.WrittenBody;
 import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
+import dev.hearsay.agent.service.AgentServices;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.HealthStatus;
@@ -77,7 +79,7 @@ final class RegistrationRoutes {
     private void register(Call call) throws IOException, Problem {
         Registration registration = call.body(ServiceDefinitionBody.class).registration();
         StateCall state = new StateCall(cluster, call);
-        state.awaitServices(state.services().register(registration));
+        state.awaitServices(services(call).register(registration));
         List<String> checks = registration.checks().stream().map(Check::id).toList();
         call.reply(200, new RegisteredBody(registration.service().id(), checks));
     }
@@ -85,7 +87,7 @@ final class RegistrationRoutes {
     private void deregister(Call call) throws IOException, Problem {
         String id = call.path("id");
         StateCall state = new StateCall(cluster, call);
-        if (!state.awaitServices(state.services().deregister(id))) {
+        if (!state.awaitServices(services(call).deregister(id))) {
             throw new Problem(404, "not_found", "this agent has no service with the id '" + id + "'");
         }
         call.reply(200, new WrittenBody(true));
@@ -110,7 +112,15 @@ final class RegistrationRoutes {
 
     private void change(Call call, Function<Services, CompletableFuture<Void>> change) throws IOException, Problem {
         StateCall state = new StateCall(cluster, call);
-        state.awaitServices(change.apply(state.services()));
+        state.awaitServices(change.apply(services(call)));
         call.reply(200, new WrittenBody(true));
+    }
+
+    private Services services(Call call) {
+        if (cluster.services() instanceof AgentServices services) {
+            return services.as(call.token());
+        }
+        call.token().require(Scope.ADMIN);
+        return cluster.services();
     }
 }

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
+import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.tasks.Board;
 import dev.hearsay.api.Cluster;
@@ -35,6 +36,11 @@ public interface RunningAgent {
 
     /** Returns the token that clients must present now; empty for none. */
     String token();
+
+    /** Returns the named tokens and the certificate. */
+    default HttpSecurity security() {
+        return HttpSecurity.NONE;
+    }
 
     /** Opens the node's task board. A node can have only one, so a process that has opened it returns that. */
     default Board openBoard(Cluster cluster) {

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.http.routes;
 
+import dev.hearsay.agent.access.Forbidden;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.JsonBytes;
 import dev.hearsay.agent.http.json.Problem;
@@ -255,7 +256,9 @@ final class StateCall {
 
     private @Nullable Problem problem(Throwable cause, String storageCode) {
         String message = String.valueOf(cause.getMessage());
-        if (cause instanceof StateOverrun overrun) {
+        if (cause instanceof Forbidden forbidden) {
+            return Problem.forbidden(forbidden);
+        } else if (cause instanceof StateOverrun overrun) {
             int seconds = (int) Math.min(3600, Math.max(1, (overrun.retryAfterMillis() + 999) / 1000));
             return new Problem(429, "state_overrun", message).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {

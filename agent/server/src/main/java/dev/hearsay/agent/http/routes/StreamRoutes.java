@@ -56,6 +56,7 @@ final class StreamRoutes {
             throw Problem.invalid("service", "goes with kind=service only");
         }
         if (wanted.contains(FeedKind.STATE)) {
+            call.token().requireAllData();
             streamState(call);
             return;
         }

@@ -2,7 +2,11 @@ package dev.hearsay.agent.http.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.agent.access.AuditLog;
+import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.http.json.Problem;
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
@@ -10,7 +14,10 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +29,14 @@ import org.jspecify.annotations.Nullable;
  *   <li>On loopback, {@code Host} must name loopback. Otherwise a page could point its own name at 127.0.0.1 (DNS rebinding).
  *   <li>Commands from pages of other origins are refused. Such a page cannot read an answer, but {@code POST /v1/leave}
  *       needs none. Consul's address refuses their reads too.
- *   <li>If there is a token, the client must present it. Without a token, only a loopback address admits anybody.
+ *   <li>If there are tokens, the client must present one. Without any, only a loopback address admits anybody.
  * </ol>
  */
 public final class AccessRules {
     private final boolean loopback;
     private final Supplier<String> token;
+    private final HttpSecurity security;
+    private final AuditLog audit = new AuditLog();
     private boolean admitsWithoutToken;
 
     /**
@@ -35,7 +44,8 @@ public final class AccessRules {
      *
      * @param token gives the current token; empty for none
      */
-    public AccessRules(InetSocketAddress at, Supplier<String> token) {
+    public AccessRules(InetSocketAddress at, Supplier<String> token, HttpSecurity security) {
+        this.security = security;
         this.loopback = at.getAddress().isLoopbackAddress();
         this.token = token;
         this.admitsWithoutToken = loopback;
@@ -43,25 +53,35 @@ public final class AccessRules {
 
     /** Drops the third rule. Only for content that holds no secret and changes nothing. */
     static AccessRules withoutToken(InetSocketAddress at) {
-        AccessRules rules = new AccessRules(at, () -> "");
+        AccessRules rules = new AccessRules(at, () -> "", HttpSecurity.NONE);
         rules.admitsWithoutToken = true;
         return rules;
     }
 
+    /** Puts TLS in front of an accepted connection, if HTTPS is on. */
+    public void secure(Channel channel) {
+        security.secure(channel);
+    }
+
+    public AuditLog audit() {
+        return audit;
+    }
+
     /**
-     * Checks a request to the agent's own interface.
+     * Checks a request to the agent's own interface, and returns what it may do.
      *
      * @param open whether its path needs no token
      * @throws Problem 401 or 403
      */
-    void check(RequestHead request, boolean open, Response response) throws Problem {
+    Token check(RequestHead request, boolean open, Response response) throws Problem {
         String host = request.headers().get("Host");
         if (!allowsHost(host)) {
             String message = "the header Host must be localhost or a loopback address, not '" + host + "'";
             throw new Problem(403, "host_not_allowed", message);
         }
         String bearer = credentials(request.headers(), "Bearer ");
-        if (!open && !admits(bearer)) {
+        Token found = open ? Token.PUBLIC : find(bearer);
+        if (found == null) {
             if (bearer == null) {
                 response.header("WWW-Authenticate", "Bearer realm=\"hearsay\"");
                 throw new Problem(401, "token_missing", "send the header Authorization: Bearer TOKEN");
@@ -74,10 +94,16 @@ public final class AccessRules {
             throw new Problem(
                     403, "cross_origin", "commands from pages of another origin are refused: '" + origin + "'");
         }
+        return found;
     }
 
-    /** Returns why a request to Consul's interface is refused, or null. Its clients put the token in any of four places. */
-    public @Nullable String consulDenial(HttpHeaders headers, String tokenParameter) {
+    /** Returns the token of a request to the agent's own interface; null if it has no valid one. */
+    @Nullable Token token(RequestHead request) {
+        return find(credentials(request.headers(), "Bearer "));
+    }
+
+    /** Returns why a request to Consul's interface is refused whatever its token, or null. */
+    public @Nullable String consulDenial(HttpHeaders headers) {
         if (!allowsHost(headers.get("Host"))) {
             return "the header Host must be localhost or a loopback address";
         }
@@ -85,11 +111,21 @@ public final class AccessRules {
         if (headers.contains("Origin") || !headers.get("Sec-Fetch-Site", "none").equals("none")) {
             return "requests from web pages are refused";
         }
-        boolean admitted = admits(tokenParameter)
-                || admits(headers.get("X-Consul-Token"))
-                || admits(credentials(headers, "Bearer "))
-                || admits(password(credentials(headers, "Basic ")));
-        return admitted ? null : "send the agent's HTTP token in the header X-Consul-Token";
+        return null;
+    }
+
+    /** Returns a look-up of the first valid token in the four places where Consul's clients put it. It gives null for none. */
+    public Supplier<@Nullable Token> consulToken(HttpHeaders headers, String tokenParameter) {
+        List<@Nullable String> given = Arrays.asList(
+                tokenParameter,
+                headers.get("X-Consul-Token"),
+                credentials(headers, "Bearer "),
+                password(credentials(headers, "Basic ")));
+        return () -> given.stream()
+                .map(this::find)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Looks no name up, because its owner decides the answer. */
@@ -103,11 +139,16 @@ public final class AccessRules {
     }
 
     /** Compares in constant time. */
-    private boolean admits(@Nullable String given) {
-        String expected = token.get();
-        return expected.isEmpty()
-                ? admitsWithoutToken
-                : given != null && MessageDigest.isEqual(given.getBytes(UTF_8), expected.getBytes(UTF_8));
+    private @Nullable Token find(@Nullable String given) {
+        String main = token.get();
+        if (main.isEmpty() && !security.hasAccessFile()) {
+            return admitsWithoutToken ? Token.NOT_NEEDED : null;
+        }
+        if (given == null || given.isEmpty()) {
+            return null;
+        }
+        Token named = security.find(given);
+        return named == null && MessageDigest.isEqual(given.getBytes(UTF_8), main.getBytes(UTF_8)) ? Token.MAIN : named;
     }
 
     private static @Nullable String credentials(HttpHeaders headers, String scheme) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.ValueParser;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import io.netty.handler.codec.http.HttpMethod;
@@ -31,14 +32,16 @@ public final class Call {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private final RequestHead head;
+    private final Token token;
     private final InputStream body;
     private final Response response;
     private final Route route;
     private final HttpLimits limits;
     private final Map<String, List<String>> query = new LinkedHashMap<>();
 
-    Call(RequestHead head, InputStream body, Response response, Route route, HttpLimits limits) {
+    Call(RequestHead head, Token token, InputStream body, Response response, Route route, HttpLimits limits) {
         this.head = head;
+        this.token = token;
         this.body = body;
         this.response = response;
         this.route = route;
@@ -92,6 +95,11 @@ public final class Call {
         if (route.body() == null && !route.streamsBody() && content().length > 0) {
             throw new Problem(400, "unexpected_body", "this takes no body");
         }
+    }
+
+    /** Returns what the client may do. */
+    public Token token() {
+        return token;
     }
 
     String path() {

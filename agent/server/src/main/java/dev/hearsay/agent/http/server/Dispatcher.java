@@ -1,6 +1,9 @@
 package dev.hearsay.agent.http.server;
 
 import dev.hearsay.agent.DaemonThreads;
+import dev.hearsay.agent.access.Forbidden;
+import dev.hearsay.agent.access.RouteScopes;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.Problem;
 import io.netty.channel.Channel;
@@ -93,6 +96,7 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     private void accept(Channel channel) {
+        access.secure(channel);
         countConnection(channel, 1);
         channel.closeFuture().addListener(closed -> countConnection(channel, -1));
         HttpConnection.install(
@@ -113,12 +117,16 @@ public final class Dispatcher implements AutoCloseable {
         Response response = new Response(request);
         String route = null;
         boolean admitted = false;
+        String path = "";
+        Token token = null;
         try {
             RequestHead head = parse(request.head, response);
             admit(head);
             admitted = true;
-            access.check(head, table.isOpen(head.path()), response);
-            route = answer(head, request, response);
+            path = head.path();
+            token = access.check(head, table.isOpen(path), response);
+            request.connection.closeIfRevoked(token, () -> access.token(head));
+            route = answer(head, token, request, response);
         } catch (Problem problem) {
             refuse(problem, response);
         } finally {
@@ -131,6 +139,7 @@ public final class Dispatcher implements AutoCloseable {
                     ? request.head.method().name()
                     : "";
             meters.answered(method, route, response.status());
+            access.audit().record(token, request.connection.client(), method, path, response.status());
             request.connection.finish(response.keepsConnection());
         }
     }
@@ -156,11 +165,14 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /** Runs the request's route, and returns its path for the metrics. */
-    private String answer(RequestHead head, InputStream body, Response response) throws Problem {
+    private String answer(RequestHead head, Token token, InputStream body, Response response) throws Problem {
         Route route = table.find(head, response);
         try {
-            new Call(head, body, response, route, limits).run();
+            RouteScopes.OWN.authorize(token, route.method().name(), route.path());
+            new Call(head, token, body, response, route, limits).run();
             response.close();
+        } catch (Forbidden e) {
+            refuse(Problem.forbidden(e), response);
         } catch (Problem problem) {
             refuse(problem, response);
         } catch (Exception e) {

@@ -2,6 +2,7 @@ package dev.hearsay.agent.http.server;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
+import dev.hearsay.agent.access.Token;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -24,7 +25,9 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.ssl.SslHandler;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Iterator;
@@ -32,6 +35,7 @@ import java.util.Queue;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,6 +51,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
     /** The longest piece of a body: as much as Netty reads from a socket at once. */
     private static final int MAX_PIECE_BYTES = 64 << 10;
+
+    private static final long TOKEN_CHECK_MILLIS = 2000;
 
     /** A request, from its head until it is answered. The event loop calls these methods. */
     public interface Incoming {
@@ -77,6 +83,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
 
     private @Nullable Incoming arriving;
     private @Nullable Future<?> idleTimeout;
+    private @Nullable Future<?> tokenChecks;
+    private final String client;
     private boolean busy;
     private boolean closing;
     private volatile boolean inputClosed;
@@ -112,6 +120,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     private HttpConnection(Channel channel, Duration idle, BiFunction<HttpConnection, HttpRequest, Incoming> requests) {
         this.channel = channel;
         this.idle = idle;
+        this.client = channel.remoteAddress() instanceof InetSocketAddress peer
+                ? peer.getAddress().getHostAddress()
+                : "";
         this.requests = requests;
     }
 
@@ -154,6 +165,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     public void channelInactive(ChannelHandlerContext context) {
         inputClosed = true;
         stopIdleTimeout();
+        stopTokenChecks();
         abortAll();
     }
 
@@ -168,6 +180,35 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     /** Returns the number of unanswered requests, including the one whose turn it is. */
     public int pending() {
         return pending.size();
+    }
+
+    /** Returns the client's IP address. Any thread. */
+    public String client() {
+        return client;
+    }
+
+    /** Closes the connection if the token is revoked or changed during this turn, which may be a stream. Any thread. */
+    public void closeIfRevoked(Token token, Supplier<@Nullable Token> lookUp) {
+        if (token.name().isEmpty()) {
+            return;
+        }
+        Runnable check = () -> {
+            if (!token.equals(lookUp.get())) {
+                close();
+            }
+        };
+        onLoop(() -> {
+            if (channel.isActive()) {
+                tokenChecks = channel.eventLoop()
+                        .scheduleWithFixedDelay(check, TOKEN_CHECK_MILLIS, TOKEN_CHECK_MILLIS, MILLISECONDS);
+            }
+        });
+    }
+
+    private void stopTokenChecks() {
+        if (tokenChecks != null) {
+            tokenChecks.cancel(false);
+        }
     }
 
     /** Returns whether the client sends no more. Any thread. */
@@ -236,12 +277,17 @@ public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject
     void finish(boolean keepAlive) {
         onLoop(() -> {
             busy = false;
+            stopTokenChecks();
             pending.poll();
             if (channel.isActive()) {
                 startIdleTimeout();
             }
             if (!keepAlive) {
                 abortAll();
+                SslHandler tls = channel.pipeline().get(SslHandler.class);
+                if (tls != null) {
+                    var unused = tls.closeOutbound();
+                }
                 // Closing with unread input resets the connection, and the client could lose the answer.
                 var unused = channel instanceof DuplexChannel duplex ? duplex.shutdownOutput() : channel.close();
             }

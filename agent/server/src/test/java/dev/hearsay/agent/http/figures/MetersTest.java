@@ -113,6 +113,9 @@ class MetersTest {
     @Test
     void whatIsNoGaugeIsKnownToBeCounted() {
         Set<String> counted = new LinkedHashSet<>(List.of(
+                "packet_dials",
+                "tls_failures",
+                "tls_handshakes",
                 "coordinate_resets",
                 "listener_events_dropped",
                 "state_listener_dropped",

@@ -1,0 +1,51 @@
+package dev.hearsay.agent.access;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a token allows, without its value. Each {@code require} method throws {@link Forbidden}.
+ *
+ * @param services the names of the services that it may change; null for all
+ * @param keys the prefixes of Consul's keys that it may read, and then no other shared data; null for all data
+ */
+public record Token(
+        String name,
+        Scope scope,
+        @Nullable List<String> services,
+        @Nullable List<String> keys) {
+    /** The setting {@code http_token}. */
+    public static final Token MAIN = new Token("http_token", Scope.ADMIN, null, null);
+
+    /** Any client of an address that needs no token. */
+    public static final Token NOT_NEEDED = new Token("", Scope.ADMIN, null, null);
+
+    /** Any client of a path that needs no token. */
+    public static final Token PUBLIC = new Token("", Scope.READ, List.of(), List.of());
+
+    public void require(Scope needed) {
+        if (scope.compareTo(needed) < 0) {
+            throw new Forbidden(this, "has the scope " + scope.text() + ", and this needs " + needed.text());
+        }
+    }
+
+    public void requireService(String service) {
+        require(Scope.SERVICE);
+        if (services != null && !services.contains(service)) {
+            throw new Forbidden(this, "may not change the service '" + service + "'");
+        }
+    }
+
+    /** Requires the right to read all keys that begin with this text. */
+    public void requireKey(String key) {
+        if (keys != null && keys.stream().noneMatch(key::startsWith)) {
+            throw new Forbidden(this, "may not read the key '" + key + "'");
+        }
+    }
+
+    public void requireAllData() {
+        if (keys != null) {
+            throw new Forbidden(this, "is limited by keys=, and may not read shared data here");
+        }
+    }
+}
