@@ -130,6 +130,13 @@ groups:
           summary: "{{ $labels.instance }} started from a damaged state store"
           description: "Check its disk, and restore a backup if keys are missing. A restart clears this alert."
 
+      - alert: HearsayCertificateExpiring
+        expr: hearsay_condition{name=~"tls_expiring|https_expiring"} == 1
+        labels: {severity: critical}
+        annotations:
+          summary: "A certificate of {{ $labels.instance }} is about to expire"
+          description: "`hearsay doctor` names the file and the time. Renew it; no restart is needed."
+
       - alert: HearsayClocksApart
         expr: increase(hearsay_state_clocks_apart_total[10m]) > 0
         labels: {severity: warning}

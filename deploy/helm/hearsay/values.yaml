@@ -17,6 +17,17 @@ encrypt:
   enabled: true
   # A secret whose entry "key" has the output of "hearsay keygen". Default: the workload's name.
   existingSecret: ""
+# udp, tcp, or mixed while a running cluster moves from one to the other. Default: udp, or tcp with TLS.
+transport: ""
+tls:
+  # A secret with tls.crt, tls.key and ca.crt, as cert-manager makes it. Turns on mutual TLS between members.
+  existingSecret: ""
+  # The names of the certificates that may join, such as "*.hearsay.shop.svc".
+  peers: []
+  # Serves Consul's API and the agent's own with the same certificate. Probes and metrics stay plain.
+  https: false
+# A secret whose entry "access" has named tokens for HTTP.
+accessSecret: ""
 # Keeps clusters apart when a pod's address is reused. A template. Use "" in a pool with Serf's agents.
 label: "$(POD_NAMESPACE)/{{ .Release.Name }}"
 # Members to join besides this release's pods.

@@ -13,6 +13,23 @@
     {{- if .Values.encrypt.enabled }}
     - -rotated-keys-file=/data/keys
     {{- end }}
+    {{- with .Values.transport }}
+    - -transport={{ . }}
+    {{- end }}
+    {{- if (.Values.tls).existingSecret }}
+    - -tls-cert=/run/hearsay-tls/tls.crt
+    - -tls-key=/run/hearsay-tls/tls.key
+    - -tls-ca=/run/hearsay-tls/ca.crt
+    - {{ join "," .Values.tls.peers | required "tls.existingSecret needs tls.peers" | printf "-tls-peers=%s" | quote }}
+    {{- if .Values.tls.https }}
+    - -https
+    {{- end }}
+    {{- else if or (.Values.tls).peers (.Values.tls).https }}
+    {{- fail "tls.peers and tls.https need tls.existingSecret" }}
+    {{- end }}
+    {{- if .Values.accessSecret }}
+    - -http-access-file=/run/hearsay-access/access
+    {{- end }}
     {{- if .Values.persistence.enabled }}
     - -state-file=/data/state
     {{- end }}
@@ -79,6 +96,12 @@
   volumeMounts:
     - {name: data, mountPath: /data}
     - {name: tmp, mountPath: /tmp}
+    {{- if (.Values.tls).existingSecret }}
+    - {name: tls, mountPath: /run/hearsay-tls, readOnly: true}
+    {{- end }}
+    {{- if .Values.accessSecret }}
+    - {name: access, mountPath: /run/hearsay-access, readOnly: true}
+    {{- end }}
     {{- if .Values.config }}
     - {name: config, mountPath: /etc/hearsay, readOnly: true}
     {{- end }}

@@ -49,6 +49,12 @@ spec:
         {{- include "hearsay.container" . | nindent 8 }}
       volumes:
         - {name: tmp, emptyDir: {}}
+        {{- with (.Values.tls).existingSecret }}
+        - {name: tls, secret: {secretName: {{ quote . }}}}
+        {{- end }}
+        {{- with .Values.accessSecret }}
+        - {name: access, secret: {secretName: {{ quote . }}}}
+        {{- end }}
         {{- if not .Values.persistence.enabled }}
         - {name: data, emptyDir: {}}
         {{- end }}

@@ -8,6 +8,7 @@ import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.StringUtils;
 
@@ -33,8 +35,10 @@ final class ClusterFactory {
         this.environment = environment;
     }
 
-    Cluster start(List<HearsayCustomizer> customizers) {
+    Cluster start(List<HearsayCustomizer> customizers, @Nullable SslBundles bundles) {
         Hearsay.Builder builder = builder();
+        Optional.ofNullable(properties.transport()).ifPresent(builder::transport);
+        Optional.ofNullable(BundleTls.of(properties.tls(), bundles)).ifPresent(builder::tls);
         customizers.forEach(customizer -> customizer.customize(builder));
         try {
             Cluster cluster = bind(builder);
@@ -146,10 +150,13 @@ final class ClusterFactory {
 
     /** Some values fail only at the start. The library's message names the setting then. */
     private static @Nullable String propertyOf(String message) {
+        if (message.contains("the SSL bundle")) {
+            return "hearsay.tls.bundle";
+        }
         if (message.contains("state store")) {
             return "hearsay.state.file";
         }
-        Matcher setting = Pattern.compile("^(?:cannot |resolve |the |node )*(name|tags|bind|advertise)")
+        Matcher setting = Pattern.compile("^(?:cannot |resolve |the |node )*(name|tags|bind|advertise|transport)")
                 .matcher(message);
         return setting.find() ? "hearsay." + setting.group(1) : null;
     }

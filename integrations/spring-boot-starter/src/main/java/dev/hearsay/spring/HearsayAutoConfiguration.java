@@ -11,6 +11,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -34,9 +35,10 @@ public final class HearsayAutoConfiguration {
     Cluster hearsayCluster(
             HearsayProperties properties,
             ConfigurableEnvironment environment,
-            ObjectProvider<HearsayCustomizer> customizers) {
+            ObjectProvider<HearsayCustomizer> customizers,
+            ObjectProvider<SslBundles> bundles) {
         return new ClusterFactory(properties, environment)
-                .start(customizers.orderedStream().toList());
+                .start(customizers.orderedStream().toList(), bundles.getIfAvailable());
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.service.Prefer;
+import dev.hearsay.TransportMode;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param shedlock Whether ShedLock's locks are leases or claims. Defaults to leases if there are voters.
  * @param tags Tags of the member, at most 512 bytes in all.
  * @param encrypt Key for all gossip: 16, 24 or 32 bytes in Base64.
+ * @param transport How members reach each other. Defaults to udp, or to tcp with a TLS bundle.
  * @param label Label of the cluster. Members with different labels ignore each other.
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
@@ -47,6 +49,8 @@ record HearsayProperties(
         @Nullable Locks shedlock,
         @DefaultValue Map<String, String> tags,
         @Nullable String encrypt,
+        @Nullable TransportMode transport,
+        @DefaultValue Tls tls,
         @Nullable String label,
         @Nullable String datacenter,
 
@@ -59,6 +63,20 @@ record HearsayProperties(
         @DefaultValue Jobs jobs,
         @DefaultValue Store state,
         @DefaultValue Registration registration) {
+
+    /**
+     * Mutual TLS between members.
+     *
+     * @param bundle Name of the SSL bundle with this member's certificate and the trusted CAs.
+     * @param peers Patterns for the DNS, URI or IP names of the certificates that may join.
+     * @param name Template that binds each member's name to its certificate, such as {member}.orders.shop.svc.
+     * @param denyFile File with the names of certificates that are shut out, one a line.
+     */
+    record Tls(
+            @Nullable String bundle,
+            @DefaultValue List<String> peers,
+            @Nullable String name,
+            @Nullable String denyFile) {}
 
     /** What ShedLock's locks are. */
     enum Locks {
