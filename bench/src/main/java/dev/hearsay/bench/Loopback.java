@@ -87,7 +87,7 @@ public final class Loopback implements AutoCloseable {
     }
 
     private Cluster start(int index) {
-        Hearsay.Builder builder = Hearsay.builder();
+        Hearsay.Builder builder = BenchTls.builder();
         if (encrypted) {
             builder.encrypt(Base64.getEncoder().encodeToString(new byte[32]));
         }

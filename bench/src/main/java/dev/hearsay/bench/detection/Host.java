@@ -1,8 +1,8 @@
 package dev.hearsay.bench.detection;
 
-import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.bench.BenchTls;
 import dev.hearsay.bench.LoopbackAgent;
 import dev.hearsay.core.Config;
 import java.io.BufferedReader;
@@ -26,7 +26,7 @@ public final class Host {
         List<Cluster> nodes = new ArrayList<>();
         for (int i = Integer.parseInt(args[2]); i <= Integer.parseInt(args[3]); i++) {
             String name = "n" + i;
-            Cluster node = Hearsay.builder()
+            Cluster node = BenchTls.builder()
                     .name(name)
                     .bind(network + "." + i, LoopbackAgent.PORT)
                     .config(Config.lan())

@@ -2,6 +2,7 @@ package dev.hearsay.bench.requests;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.bench.BenchTls;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.WireConfig;
@@ -13,7 +14,9 @@ enum Setup {
     ENCRYPTED;
 
     Cluster start(String name) {
-        Hearsay.Builder builder = Hearsay.builder().name(name).bind(Responder.HOST, 0);
+        Hearsay.Builder builder = (this == ENCRYPTED ? Hearsay.builder() : BenchTls.builder())
+                .name(name)
+                .bind(Responder.HOST, 0);
         return (switch (this) {
                     case DEFAULT -> builder;
                     case DIRECT -> builder.executor(Runnable::run);

@@ -1,6 +1,7 @@
 package dev.hearsay.hosts;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -77,6 +78,26 @@ class ChartTest {
         assertServicesLeadToPods(manifest);
         assertProbesReachTheAgent(manifest.container());
         assertTimeToDrainAndLeave(manifest);
+    }
+
+    @Test
+    void certificates_and_tokens_come_from_secrets_that_can_be_renewed() throws Exception {
+        Manifest manifest = template(
+                "--set=tls.existingSecret=certs,tls.peers={*.a,b},tls.https=true,accessSecret=tokens,transport=mixed");
+        assertTrue(
+                manifest.container().getArgs().containsAll(List.of("-tls-peers=*.a,b", "-https", "-transport=mixed")));
+        Map.of("-tls-key=", "certs", "-http-access-file=", "tokens").forEach((option, secret) -> {
+            var mount = manifest.container().getVolumeMounts().stream()
+                    .filter(each -> flag(manifest.container(), option).startsWith(each.getMountPath() + "/"))
+                    .findFirst()
+                    .orElseThrow();
+            assertNull(mount.getSubPath());
+            assertTrue(manifest.pod().getSpec().getVolumes().stream()
+                    .anyMatch(each -> each.getName().equals(mount.getName())
+                            && each.getSecret().getSecretName().equals(secret)));
+        });
+        assertThrows(IOException.class, () -> template("--set=tls.existingSecret=certs"));
+        assertThrows(IOException.class, () -> template("--set=tls.https=true"));
     }
 
     private static void assertServicesLeadToPods(Manifest manifest) {

@@ -366,7 +366,7 @@ class ClusterConformanceTest {
         assertEquals("2", nodes.get(0).stats().get("members"));
         assertEquals("false", nodes.get(0).stats().get("encrypted"));
         List<String> figures = nodes.get(0).stats().keySet().stream()
-                .filter(key -> !key.contains("dropped_"))
+                .filter(key -> !key.contains("dropped_") && !key.contains("tls_expiry"))
                 .toList();
         assertEquals(
                 FIGURES.updateAndGet(known -> known.isEmpty() ? figures : known),

@@ -5,6 +5,8 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.core.Config;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.TestCa;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,8 +31,11 @@ final class SocketGround implements Ground {
 
     SocketGround(int count, UnaryOperator<Hearsay.Builder> settings) {
         for (int i = 0; i < count; i++) {
-            nodes.add(settings.apply(Hearsay.builder().name("n" + i).bind("127.0.0.1", 0))
-                    .start());
+            Hearsay.Builder builder = Hearsay.builder().name("n" + i).bind("127.0.0.1", 0);
+            if (WithoutUdpTest.CERTIFICATES != null) {
+                builder.tls(TestCa.config(Path.of(WithoutUdpTest.CERTIFICATES)));
+            }
+            nodes.add(settings.apply(builder).start());
         }
     }
 

@@ -23,6 +23,9 @@ final class VirtualGround implements Ground {
 
     VirtualGround(int count, Config config, MessageConfig messages) {
         clusters = SimulatedClusters.of(count).config(config).messages(messages).start();
+        if (WithoutUdpTest.CERTIFICATES != null) {
+            clusters.simulation().tcp().enable(false);
+        }
     }
 
     @Override

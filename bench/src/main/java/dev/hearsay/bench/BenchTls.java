@@ -1,0 +1,36 @@
+package dev.hearsay.bench;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.TlsConfig;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Gives members the certificate that {@code bench/run tls} has made. Without one, it changes nothing. */
+public final class BenchTls {
+    private static final @Nullable String FOLDER = System.getenv("BENCH_TLS");
+
+    private BenchTls() {}
+
+    /** Returns a builder of a member. */
+    public static Hearsay.Builder builder() {
+        return FOLDER == null
+                ? Hearsay.builder()
+                : Hearsay.builder()
+                        .tls(TlsConfig.pem(
+                                        Path.of(FOLDER, "tls.crt"),
+                                        Path.of(FOLDER, "tls.key"),
+                                        Path.of(FOLDER, "ca.crt"))
+                                .withPeers("bench"));
+    }
+
+    static List<String> flags() {
+        return FOLDER == null
+                ? List.of()
+                : List.of(
+                        "-tls-cert=" + FOLDER + "/tls.crt",
+                        "-tls-key=" + FOLDER + "/tls.key",
+                        "-tls-ca=" + FOLDER + "/ca.crt",
+                        "-tls-peers=bench");
+    }
+}
