@@ -3,7 +3,7 @@
 real_peers=(serf prometheus-alertmanager)
 browser=(chromium chromedriver)
 # For tests that need several hosts, in network namespaces, and as clients of DNS and references for hashing.
-network=(ip nft curl dig haproxy nginx redis-server)
+network=(ip nft curl dig haproxy nginx openssl redis-server)
 # For the tests of an agent in a container, of a clock that jumps, and of the README's snippet.
 surroundings=(tini faketime gradle)
 # For shell scripts, the alert rules (conda-forge's Prometheus lacks promtool), and the model of leases.

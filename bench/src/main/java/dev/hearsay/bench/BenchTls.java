@@ -2,8 +2,11 @@ package dev.hearsay.bench;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.TlsConfig;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.JoinResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Gives members the certificate that {@code bench/run tls} has made. Without one, it changes nothing. */
@@ -32,5 +35,13 @@ public final class BenchTls {
                         "-tls-key=" + FOLDER + "/tls.key",
                         "-tls-ca=" + FOLDER + "/ca.crt",
                         "-tls-peers=bench");
+    }
+
+    /** Joins. With TLS it tries again, because many cold members on few cores can exceed the timeout. */
+    public static CompletableFuture<JoinResult> join(Cluster node, List<String> seeds) {
+        return node.join(seeds)
+                .thenCompose(result -> FOLDER == null || seeds.isEmpty() || result.contacted() > 0
+                        ? CompletableFuture.completedFuture(result)
+                        : join(node, seeds));
     }
 }

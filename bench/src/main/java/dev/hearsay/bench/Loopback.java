@@ -61,7 +61,7 @@ public final class Loopback implements AutoCloseable {
             Cluster node = start(i);
             nodes.add(node);
             joining.acquire();
-            joins.add(node.join(i == 0 ? List.of() : List.of(address(0)))
+            joins.add(BenchTls.join(node, i == 0 ? List.of() : List.of(address(0)))
                     .whenComplete((result, failure) -> joining.release()));
         }
         System.out.printf("started   %7.2f s  %d nodes%n", Machine.seconds(start), size);

@@ -36,7 +36,7 @@ public final class Host {
             node.onUserEvent(event -> System.out.println(
                     name + " heard " + new String(event.payload().toArray(), StandardCharsets.UTF_8)));
             if (i != Integer.parseInt(args[1])) {
-                node.join(network + "." + args[1] + ":" + LoopbackAgent.PORT)
+                BenchTls.join(node, List.of(network + "." + args[1] + ":" + LoopbackAgent.PORT))
                         .join()
                         .orThrow();
             }

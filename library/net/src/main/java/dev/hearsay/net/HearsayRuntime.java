@@ -6,6 +6,7 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>By default, all nodes of a JVM share one runtime, which starts with the first node and ends with the last. All
  * threads are daemons named {@code hearsay-...}: at most {@value #LOOPS} event loops, {@value #RESOLVER_THREADS}
- * threads for name lookups, one pool for listeners, and one for functions chained to futures. All but the loops end
+ * threads for name lookups, one for TLS, one pool for listeners, and one for functions chained to futures. All but the loops end
  * when idle.
  *
  * <p>Thread-safe.
@@ -58,6 +59,7 @@ public final class HearsayRuntime implements AutoCloseable {
     private final CallbackThreads callbacks;
     private final CallbackThreads following;
     private final ThreadPoolExecutor resolvers;
+    private final ThreadPoolExecutor handshakes;
     /** The users of the threads: each running node, and the creator until it calls {@link #close()}. */
     private int users = 1;
 
@@ -67,7 +69,8 @@ public final class HearsayRuntime implements AutoCloseable {
         this.loops = ClassLoaderLeaks.prepare(() -> TRANSPORT.loops(count, threads.forNodes("hearsay-loop")));
         this.callbacks = new CallbackThreads("hearsay-callback", threads.forApplications("hearsay-callback"));
         this.following = new CallbackThreads("hearsay-future", threads.forApplications("hearsay-future"));
-        this.resolvers = pool(RESOLVER_THREADS, threads.forNodes("hearsay-resolver"));
+        this.resolvers = pool(RESOLVER_THREADS, new LinkedBlockingQueue<>(), threads.forNodes("hearsay-resolver"));
+        this.handshakes = pool(1, new HandshakeQueue(), threads.forNodes("hearsay-handshake"));
         GcTime gc = new GcTime();
         this.lanes =
                 IntStream.range(0, count).mapToObj(i -> lane(loops.next(), gc)).toList();
@@ -138,6 +141,7 @@ public final class HearsayRuntime implements AutoCloseable {
         callbacks.shutdown();
         following.shutdown();
         resolvers.shutdown();
+        handshakes.shutdown();
         loops.shutdownGracefully(0, SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         return true;
     }
@@ -183,15 +187,19 @@ public final class HearsayRuntime implements AutoCloseable {
         return ProbePhase.of(phasesTaken.getAndIncrement(), firstPhase, periodNanos);
     }
 
-    /** Returns the threads for name lookups, which may block for seconds. */
+    /** Returns the threads for name lookups, which may block for seconds. The seeds bound their queue. */
     Executor resolvers() {
         return resolvers;
     }
 
-    /** Makes a pool. Its queue is bounded indirectly: one task for each listener, future and name lookup. */
-    private static ThreadPoolExecutor pool(int threads, ThreadFactory factory) {
-        ThreadPoolExecutor pool = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
+    /** Returns the thread for the cryptography of TLS handshakes. */
+    Executor handshakes() {
+        return handshakes;
+    }
+
+    private static ThreadPoolExecutor pool(int threads, BlockingQueue<Runnable> queue, ThreadFactory factory) {
+        ThreadPoolExecutor pool =
+                new ThreadPoolExecutor(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue, factory);
         pool.allowCoreThreadTimeOut(true);
         return pool;
     }

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -23,22 +25,20 @@ import org.jspecify.annotations.Nullable;
 
 /** Mutual TLS on all connections of one node, and the renewal of its certificates. On the loop. */
 final class MemberTls {
-    /** Most steps of handshakes that wait for their thread. A further handshake fails. A guess. */
-    private static final int MAX_WAITING_STEPS = 1024;
-
     private final ChannelContext node;
     private final Credentials credentials;
-    private final ThreadPoolExecutor handshakes;
+
     private final ThreadPoolExecutor reloads;
     private final Set<TlsGate> gates = new HashSet<>();
     private final Map<UUID, RenewableLink> links = new HashMap<>();
+
+    /** The dialed connections that wait for the thread of handshakes. Any thread. */
+    private final Map<Channel, Long> waitingSince = new ConcurrentHashMap<>();
 
     MemberTls(ChannelContext node, Credentials credentials) {
         this.node = node;
         this.credentials = credentials;
         ThreadFactory threads = node.resources().workers().forNodes("hearsay-tls");
-        this.handshakes = new ThreadPoolExecutor(
-                1, 1, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(MAX_WAITING_STEPS), threads);
         // A thread of its own, so that a flood of handshakes cannot delay shutting a member out.
         this.reloads = new ThreadPoolExecutor(
                 1,
@@ -52,10 +52,24 @@ final class MemberTls {
 
     /** Returns the gate for a connection that this node dials to that address, or with null for one that it accepts. */
     TlsGate gate(Channel channel, @Nullable Address to) {
+        Executor handshakes = step -> {
+            if (to != null) {
+                waitingSince.put(channel, System.nanoTime());
+            }
+            node.resources().runtime().handshakes().execute(() -> {
+                waitingSince.remove(channel);
+                if (channel.isActive()) {
+                    step.run();
+                }
+            });
+        };
         TlsGate gate = new TlsGate(
                 channel, credentials, context -> engine(context, to), handshakes, cause -> onRefusal(channel, cause));
         gates.add(gate);
-        channel.closeFuture().addListener(closed -> gates.remove(gate));
+        channel.closeFuture().addListener(closed -> {
+            gates.remove(gate);
+            waitingSince.remove(channel);
+        });
         node.traffic().count(Traffic.Kind.TLS_HANDSHAKES);
         return gate;
     }
@@ -76,6 +90,15 @@ final class MemberTls {
                         ConditionKind.TLS_REFUSED,
                         "TLS with " + TcpTransport.peer(channel).host() + " failed: " + cause.getMessage(),
                         "compare the certificates, CAs and TLS peers of both sides");
+    }
+
+    /** Returns by how many nanoseconds this node's own handshakes overrun a probe timeout. It must not blame peers for that. */
+    long lag(long now) {
+        long longest = 0;
+        for (long since : waitingSince.values()) {
+            longest = Math.max(longest, now - since);
+        }
+        return Math.max(0, longest - node.resources().settings().config.probeTimeoutNanos());
     }
 
     /** Returns the open links by their secret ids. */
@@ -106,7 +129,7 @@ final class MemberTls {
     }
 
     void close() {
-        handshakes.shutdownNow();
+
         reloads.shutdown();
     }
 }

@@ -234,7 +234,8 @@ final class NodeDriver implements NodeLoop, Outbox {
         inTurn = true;
         try {
             long now = System.nanoTime();
-            Load load = meter.measure(Math.max(alarm.overdue(now), packets.stuckFor(now)), packets.unsentBytes(), now);
+            long stuck = Math.max(packets.stuckFor(now), tcp == null || tcp.tls == null ? 0 : tcp.tls.lag(now));
+            Load load = meter.measure(Math.max(alarm.overdue(now), stuck), packets.unsentBytes(), now);
             if (load != null) {
                 node.state().onClock(System.currentTimeMillis(), now);
                 node.onLoad(load, now, this);

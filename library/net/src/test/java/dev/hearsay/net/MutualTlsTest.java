@@ -150,13 +150,31 @@ class MutualTlsTest {
     @Test
     void aConnectionEndsWithItsCertificate() throws Exception {
         Cluster a = start("a", TestCa.config(ca.issue("a")));
-        Nodes.join(start("warm", TestCa.config(ca.issue("warm"))), a);
-        Cluster b = start("b", TestCa.config(ca.issue("b", TestCa.EC, -3600, 10)));
-        Nodes.join(b, a);
-        b.request("a", "echo", new byte[1]).join();
+        Cluster b = linkWithBriefCertificate(a, 4);
         awaitCondition(b, "tls_expiring", "tls.crt");
-        Await.until("the link is closed", () -> Nodes.stat(a, "hearsay.links") == 0);
+        // Requests keep the link from closing for being idle.
+        Await.until(
+                "a request fails",
+                Duration.ofMinutes(2),
+                () -> b.request("a", "echo", new byte[1])
+                        .handle((answer, failure) -> failure != null)
+                        .join());
         assertTrue(failedJoin(a, b).contains("expired at"));
+    }
+
+    /** Doubles the certificate's life if a busy machine has used it up too soon. */
+    private Cluster linkWithBriefCertificate(Cluster a, int seconds) throws IOException {
+        try {
+            Cluster b = start("b" + seconds, TestCa.config(ca.issue("b", TestCa.EC, -3600, seconds)));
+            b.join(Nodes.address(a)).join().orThrow();
+            b.request("a", "echo", new byte[1]).join();
+            return b;
+        } catch (RuntimeException e) {
+            if (seconds > 60) {
+                throw e;
+            }
+            return linkWithBriefCertificate(a, 2 * seconds);
+        }
     }
 
     @Test

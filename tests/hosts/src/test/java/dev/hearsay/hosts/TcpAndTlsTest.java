@@ -1,10 +1,5 @@
 package dev.hearsay.hosts;
 
-import java.util.Set;
-import java.util.HashSet;
-import java.util.regex.Pattern;
-import java.util.Comparator;
-
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,8 +12,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,28 +143,41 @@ class TcpAndTlsTest {
             proxy = host.start(haproxy);
             pods.add(host.start(TlsPrograms.class, "holder", "10.1.0." + i));
         }
-awaitShares(pods);
-proxy.close();
-// Each pod prints a line a second.
-awaitMore(pods.get(2), "alive", 10);
-host.start(haproxy);
-for (ProcessOnHost pod : pods) { awaitMore(pod, "alive 3", 2); }
-awaitShares(pods);
-assertTrue(count(pods.get(2), "SUSPECTED") > 0, "the proxy was bypassed");
-assertOneHolder(pods);
-}
+        awaitShares(pods);
+        proxy.close();
+        // Each pod prints a line a second.
+        awaitMore(pods.get(2), "alive", 10);
+        host.start(haproxy);
+        for (ProcessOnHost pod : pods) {
+            awaitMore(pod, "alive 3", 2);
+        }
+        awaitShares(pods);
+        assertTrue(count(pods.get(2), "SUSPECTED") > 0, "the proxy was bypassed");
+        assertOneHolder(pods);
+    }
 
-private static void awaitShares(List<ProcessOnHost> pods) {
-for (ProcessOnHost pod : pods) { Await.until("it holds its share", Network.BOUND, () -> count(pod, "acquired") - count(pod, "released") == 3); } }
+    private static void awaitShares(List<ProcessOnHost> pods) {
+        for (ProcessOnHost pod : pods) {
+            Await.until(
+                    "it holds its share", Network.BOUND, () -> count(pod, "acquired") - count(pod, "released") == 3);
+        }
+    }
 
-/** All processes of a machine share the monotonic clock. */
-private static void assertOneHolder(List<ProcessOnHost> pods) throws IOException {
-StringBuilder logs = new StringBuilder();
-for (ProcessOnHost pod : pods) { logs.append(pod.log()).append("---\n"); }
-Set<String> held = new HashSet<>();
-Pattern.compile("(acquired|released) (\\d) (\\d+)\\n").matcher(logs).results().sorted(Comparator.comparingLong(line -> Long.parseLong(line.group(3))))
-.forEachOrdered(line -> assertTrue(line.group(1).equals("acquired") ? held.add(line.group(2)) : held.remove(line.group(2)), () -> line.group() + "in\n" + logs));
-}
+    /** All processes of a machine share the monotonic clock. */
+    private static void assertOneHolder(List<ProcessOnHost> pods) throws IOException {
+        StringBuilder logs = new StringBuilder();
+        for (ProcessOnHost pod : pods) {
+            logs.append(pod.log()).append("---\n");
+        }
+        Set<String> held = new HashSet<>();
+        Pattern.compile("(acquired|released) (\\d) (\\d+)\\n")
+                .matcher(logs)
+                .results()
+                .sorted(Comparator.comparingLong(line -> Long.parseLong(line.group(3))))
+                .forEachOrdered(line -> assertTrue(
+                        line.group(1).equals("acquired") ? held.add(line.group(2)) : held.remove(line.group(2)),
+                        () -> line.group() + "in\n" + logs));
+    }
 
     private static long count(ProcessOnHost pod, String start) throws IOException {
         return pod.log().lines().filter(line -> line.startsWith(start)).count();

@@ -51,6 +51,9 @@ record ConsulTls(Map<String, RawValue> parts, SettingsBuilder settings, Mistakes
         settings.take(port.as(Setting.HTTPS, "true"));
         adopt("cert_file", Setting.HTTPS_CERT);
         adopt("key_file", Setting.HTTPS_KEY);
+        if (settings.last(Setting.HTTPS_CERT) == null && settings.last(Setting.TLS_CERT) == null) {
+            throw new ConfigException(port.origin() + " needs cert_file and key_file");
+        }
         if (isOn(find("verify_incoming")) || isOn(parts.get("verify_incoming_https"))) {
             adopt("ca_file", Setting.HTTPS_CLIENT_CA);
             if (settings.last(Setting.HTTPS_CLIENT_CA) == null) {

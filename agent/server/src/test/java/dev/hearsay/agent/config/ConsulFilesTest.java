@@ -116,8 +116,8 @@ class ConsulFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ¶acl {¶enabled = true }                  | line 2, key 'acl': it is not supported: Hearsay has no ACLs
-            verify_incoming = true                   | key 'verify_incoming': it is not supported
-            ports { https = 8501 }                   | key 'ports.https': it is not supported
+            verify_incoming = true                   | line 1) asks for TLS between agents
+            ports { https = 8501 }                   | line 1) needs cert_file
             watches = [{ type = "key" }]             | key 'watches': it is not supported
             retry_join = ["provider=aws secret=s3"]  | line 1): cloud auto-join
             bind_adr = "a"                           | is 'bind_addr' meant?

@@ -33,9 +33,9 @@ class SecuritySettingsTest {
             https: true                                              | -https needs
             https_client_ca: a                                       | needs -https
             http_access_file: a                                      | no such file
-            ports: {https: 8501}                                     | -https needs
+            ports: {https: 8501}                                     | needs cert_file
             ports: {https: 8501, http: 8500}                         | set ports.http to -1
-            ports: {https: 8501}, tls: {https: {verify_incoming: true}} | needs ca_file
+            ports: {https: 8501}, cert_file: a, verify_incoming_https: true | needs ca_file
             tls: {defaults: {cert_file: a}}                          | needs ports.https
             tls: {defaults: {verify_outgoing: true}}                 | asks for TLS between agents
             tls: {defaults: {tls_cipher_suites: a}}                  | not supported

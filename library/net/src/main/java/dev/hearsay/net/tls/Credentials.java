@@ -176,7 +176,7 @@ public final class Credentials {
             context.init(own.managers(), new TrustManager[] {trust}, null);
             context.getClientSessionContext().setSessionCacheSize(TcpPeers.MAX_OPEN);
             context.getServerSessionContext().setSessionCacheSize(TcpPeers.MAX_OPEN);
-            // A JVM's first hello takes longer than a probe may, and Netty writes hellos on the loop.
+            // A JVM's first hello takes longer than a probe may.
             SSLEngine first = context.createSSLEngine();
             first.setUseClientMode(true);
             first.beginHandshake();

@@ -35,6 +35,7 @@ public final class TlsGate extends ChannelDuplexHandler {
     private final OwnCertificate presented;
     private final Channel channel;
     private final SslHandler tls;
+    private final Executor handshakes;
     private final Promise<Void> admission;
     private final Consumer<SSLException> onRefusal;
     private List<X509Certificate> chain = List.of();
@@ -61,6 +62,7 @@ public final class TlsGate extends ChannelDuplexHandler {
         this.tls = new SslHandler(engines.apply(credentials.context()), handshakes);
         this.admission = channel.eventLoop().newPromise();
         this.onRefusal = onRefusal;
+        this.handshakes = handshakes;
         tls.setHandshakeTimeoutMillis(0);
         // Alertmanager loses whatever follows a frame in the same record.
         tls.setWrapDataSize(0);
@@ -73,6 +75,25 @@ public final class TlsGate extends ChannelDuplexHandler {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        if (!tls.engine().getUseClientMode()) {
+            begin(context);
+            return;
+        }
+        // Netty would make the keys of a client's hello on the loop.
+        handshakes.execute(() -> {
+            try {
+                tls.engine().beginHandshake();
+                context.executor().execute(() -> begin(context));
+            } catch (SSLException e) {
+                context.executor().execute(() -> exceptionCaught(context, e));
+            }
+        });
+    }
+
+    private void begin(ChannelHandlerContext context) {
+        if (!channel.isActive()) {
+            return;
+        }
         context.pipeline().addBefore(context.name(), null, tls);
         tls.handshakeFuture().addListener(handshake -> {
             if (!handshake.isSuccess()) {
@@ -82,6 +103,8 @@ public final class TlsGate extends ChannelDuplexHandler {
                 admission.trySuccess(null);
             }
         });
+        // Sends a client's hello.
+        context.flush();
     }
 
     /** Completes when the peer is admitted. It fails with an {@link SSLException} if either side refuses the other. */
