@@ -86,7 +86,7 @@ groups:
           description: "Give it more CPU or heap before the others declare it failed."
 
       - alert: HearsayNotEncrypted
-        expr: hearsay_encrypted == 0
+        expr: hearsay_encrypted == 0 unless hearsay_tls_expiry_timestamp_seconds
         for: 10m
         labels: {severity: warning}
         annotations:

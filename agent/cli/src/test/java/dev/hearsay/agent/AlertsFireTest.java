@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.lease.Leases;
@@ -12,6 +13,7 @@ import dev.hearsay.api.service.Check;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.net.Await;
+import dev.hearsay.net.TestCa;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
@@ -102,6 +104,10 @@ class AlertsFireTest {
             case "ServiceDown" ->
                 simulate(pool -> pool.await(
                         pool.cluster(0).services().register(Service.of("web", 80), Check.ttl(MINUTE)), MINUTE));
+            case "CertificateExpiring" -> {
+                recordWithCertificate(60, 0);
+                recordWithCertificate(1_000_000, MINUTES);
+            }
             default -> disturbAgent(alert);
         }
         assertFires(alert);
@@ -133,6 +139,22 @@ class AlertsFireTest {
                 new ClusterMetrics(node).bindTo(registry);
                 record(node.self().name(), registry.scrape(), minute, minute + 1);
             }
+        }
+    }
+
+    private void recordWithCertificate(int ageSeconds, int from) throws IOException {
+        Path issued = new TestCa(folder).issue("a", TestCa.EC, -ageSeconds, 3600);
+        try (Cluster node = Hearsay.builder()
+                .name("a")
+                .bind("127.0.0.1", 0)
+                .tls(TestCa.config(issued))
+                .start()) {
+            Await.until(
+                    "it has read the date",
+                    () -> from == 0 || node.stats().containsKey("hearsay.condition_tls_expiring"));
+            PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+            new ClusterMetrics(node).bindTo(registry);
+            record("a", registry.scrape(), from, from + MINUTES);
         }
     }
 

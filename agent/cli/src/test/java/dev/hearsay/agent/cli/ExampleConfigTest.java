@@ -24,8 +24,22 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The example of a configuration file: complete, and right when its lines are taken into use. */
 class ExampleConfigTest {
     /** What an example cannot have on every machine: an interface, a file that exists, or another setting beside it. */
-    private static final Set<Setting> OF_THE_MACHINE =
-            Set.of(Setting.IFACE, Setting.MDNS_IFACE, Setting.KEYRING_FILE, Setting.HTTP_TOKEN_FILE);
+    private static final Set<Setting> OF_THE_MACHINE = Set.of(
+            Setting.IFACE,
+            Setting.MDNS_IFACE,
+            Setting.KEYRING_FILE,
+            Setting.HTTP_TOKEN_FILE,
+            Setting.HTTP_ACCESS_FILE,
+            Setting.HTTPS_CERT,
+            Setting.HTTPS_KEY,
+            Setting.HTTPS_CLIENT_CA,
+            Setting.TLS_CERT,
+            Setting.TLS_KEY,
+            Setting.TLS_CA,
+            Setting.TLS_PEERS,
+            Setting.TLS_NAME,
+            Setting.TLS_DENY_FILE,
+            Setting.TLS_PASSWORD_FILE);
 
     @TempDir
     private Path dir;
