@@ -317,6 +317,19 @@ class ShedLockTest {
 
     @Test
     void liveVoterThatCannotVoteEndsAnAttemptBeforeItsTimeout() throws Exception {
+        try (Cluster voter = Hearsay.builder().name("v").bind("127.0.0.1:0").start()) {
+            Contexts.runner()
+                    .withPropertyValues(
+                            "hearsay.voters=v",
+                            "hearsay.seeds=127.0.0.1:" + voter.self().address().getPort())
+                    .run(context -> assertThatThrownBy(
+                                    () -> lock(context.getBean(LockProvider.class), "job", Duration.ZERO))
+                            .hasMessageContaining("a lease needs 1 of 1 voters"));
+        }
+    }
+
+    @Test
+    void attemptWaitsForAVoterThatIsStarting() throws Exception {
         try (Cluster voter = Hearsay.builder()
                 .name("v")
                 .bind("127.0.0.1:0")
@@ -330,7 +343,7 @@ class ShedLockTest {
                             "hearsay.seeds=127.0.0.1:" + voter.self().address().getPort())
                     .run(context -> assertThatThrownBy(
                                     () -> lock(context.getBean(LockProvider.class), "job", Duration.ZERO))
-                            .hasMessageContaining("a lease needs 1 of 1 voters"));
+                            .hasMessageContaining("within 10 s (v: starting)"));
         }
     }
 }
