@@ -1,7 +1,7 @@
 package dev.hearsay.spring;
 
-import dev.hearsay.api.service.Prefer;
 import dev.hearsay.TransportMode;
+import dev.hearsay.api.service.Prefer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -27,7 +27,7 @@ public final class RouteScopes {
         OWN.addData("""
                 state state/quarantine state/facts state/facts/{name} state/maps/{map} state/maps/{map}/{key}
                 state/sets/{set} state/sets/{set}/{element} state/counters/{name} state/registers/{name} tasks
-                board/messages board/notes models models/{name}""");
+                board/messages board/notes models models/{name} models/{name}/final""");
         OWN.add(Scope.SERVICE, "POST", "agent/services");
         OWN.add(Scope.SERVICE, "PUT", "agent/checks/{id} agent/services/{id}/maintenance");
         OWN.add(Scope.SERVICE, "DELETE", "agent/services/{id} agent/services/{id}/maintenance");
@@ -36,7 +36,7 @@ public final class RouteScopes {
         OWN.add(Scope.ADMIN, "POST", """
                 /mcp join leave members/{name}/force-leave events queries state/sets/{set}/add
                 state/sets/{set}/remove state/counters/{name}/add tasks tasks/{id}/actions board/messages
-                board/notes models/{name}/average models/{name}/scores""");
+                board/notes models/{name}/average models/{name}/finish models/{name}/scores""");
         OWN.add(Scope.ADMIN, "PUT", """
                 agent/tags agent/maintenance state/backup state/facts/{name} state/maps/{map}/{key}
                 state/sets/{set}/{element} state/registers/{name}""");
