@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This node's place in the tree of one stream. Payloads come from one parent and go to the children. The other
@@ -267,6 +268,18 @@ final class BroadcastTree {
         topic.backups().stream()
                 .filter(this::concerns)
                 .forEach(member -> edge(member).announceNews());
+    }
+
+    /** Returns the edge to the publisher, if that runs and has not said lately what it holds. */
+    @Nullable Edge publisherWithoutOffer() {
+        String publisher = id.publisher();
+        if (!isCurrent()
+                || !context.directory().live(publisher)
+                || publisher.equals(context.directory().self())) {
+            return null;
+        }
+        Edge edge = edge(publisher);
+        return edge.theirNext() == 0 || edge.stale() ? edge : null;
     }
 
     boolean isDetour(Edge edge) {

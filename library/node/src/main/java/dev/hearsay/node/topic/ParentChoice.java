@@ -28,6 +28,9 @@ final class ParentChoice {
     /** How long a detour lasts. By then a hung entry has been declared failed, and replaced. */
     private static final long DETOUR_NANOS = 10_000_000_000L;
 
+    /** A publisher that does not answer delays a gap at most this often. A guess. */
+    private static final long ASK_AGAIN_NANOS = 10_000_000_000L;
+
     private static final Comparator<Edge> BEST_FIRST = Comparator.comparing(Edge::stale)
             .thenComparingLong(Edge::shortfall)
             .thenComparingLong(edge -> -edge.theirNext());
@@ -40,7 +43,7 @@ final class ParentChoice {
      * GRAFTED  to PUSHING   the parent answers the graft
      * either   to GRAFTED   another member stays ahead for too long, or holds what the parent would skip
      * either   to NONE      the parent says that it does not push, is lost, or must wait for an earlier session
-     * PUSHING  to NONE      a detour has had its time
+     * PUSHING  to NONE      a detour has had its time, or the publisher is asked for what the parent would skip
      * </pre>
      */
     private enum State {
@@ -62,6 +65,9 @@ final class ParentChoice {
 
     private long behindSince;
     private boolean timerSet;
+
+    /** When the publisher was last asked for what the parent would skip; null if never. */
+    private @Nullable Long publisherAskedAt;
 
     ParentChoice(TopicContext context, BroadcastTree tree) {
         this.context = context;
@@ -94,14 +100,32 @@ final class ParentChoice {
         }
     }
 
-    /** Turns to a member that holds more of what the parent would skip. Returns false if there is none. */
+    /**
+     * Turns to a member that holds more of what the parent would skip. Returns false if there is none. The publisher is
+     * asked first if it has made no offer, because it need not be a neighbor.
+     */
     boolean avoidGap(Edge current) {
         Edge other = bestOther(true);
-        if (other == null || other.stale() || other.shortfall() >= current.shortfall()) {
+        Edge publisher = tree.publisherWithoutOffer();
+        if (other != null && !other.stale() && other.shortfall() < current.shortfall()) {
+            graft(other);
+        } else if (publisher != null
+                && (publisherAskedAt == null || context.now() - publisherAskedAt >= ASK_AGAIN_NANOS)) {
+            publisherAskedAt = context.now();
+            // A prune is answered with an announcement.
+            publisher.prune();
+            current.prune();
+            forget(current);
+        } else {
             return false;
         }
-        graft(other);
         return true;
+    }
+
+    private boolean awaitsPublisher() {
+        return publisherAskedAt != null
+                && context.now() - publisherAskedAt < MIN_TRANSFER_NANOS
+                && tree.publisherWithoutOffer() != null;
     }
 
     /** Called after anything that may change the choice. */
@@ -155,7 +179,7 @@ final class ParentChoice {
         Edge candidate = other == null && state == State.GRAFTED ? parent : other;
         boolean sending = parent != null && (parent.ahead() || state == State.GRAFTED) && parent.theirNext() > 0;
         boolean overdue = behind() && context.now() - behindSince >= (sending ? transferNanos : silenceNanos);
-        if (candidate != null && overdue && !tree.awaitsEarlierSession()) {
+        if (candidate != null && overdue && !tree.awaitsEarlierSession() && !awaitsPublisher()) {
             if (sending) {
                 // This node's own link may be the slow one.
                 allowTransfer(2 * transferNanos);

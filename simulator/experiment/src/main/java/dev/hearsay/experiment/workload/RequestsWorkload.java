@@ -7,6 +7,7 @@ import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.message.OverloadedException;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestException;
+import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
@@ -40,6 +41,9 @@ public final class RequestsWorkload implements WorkloadType {
     private static final RequestType<byte[], byte[]> TELL =
             RequestType.of("tell").withTimeout(TIMEOUT);
     private static final int SLOWEST_HANDLER_MILLIS = 20_000;
+
+    /** For some of the slow handlers, so that timeouts pass while the link is sound. */
+    private static final Duration SHORT_TIMEOUT = Duration.ofSeconds(5);
 
     /** Allows for the callbacks that a rejecting or slow executor has put off. */
     private static final Duration BACKLOG = Duration.ofSeconds(30);
@@ -99,6 +103,14 @@ public final class RequestsWorkload implements WorkloadType {
             this.began = began;
             this.acquainted =
                     pair.to.isUp() && Conditions.knows(pair.from, pair.to) && Conditions.knows(pair.to, pair.from);
+        }
+
+        boolean outlastsTimeout() {
+            return handlerMillis > 2 * SHORT_TIMEOUT.toMillis() && id % 4 == 0;
+        }
+
+        Duration timeout() {
+            return outlastsTimeout() ? SHORT_TIMEOUT : TIMEOUT;
         }
 
         byte[] payload() {
@@ -162,7 +174,7 @@ public final class RequestsWorkload implements WorkloadType {
             for (Call call : calls) {
                 if (!call.complete
                         && call.pair.from.isUp()
-                        && stage.now().minus(call.began).compareTo(TIMEOUT) > 0) {
+                        && stage.now().minus(call.began).compareTo(call.timeout()) > 0) {
                     throw stage.violation(call.pair.from, "a future never completes\n" + call);
                 }
             }
@@ -194,7 +206,7 @@ public final class RequestsWorkload implements WorkloadType {
             String to = pair.to.name();
             CompletableFuture<?> result = message
                     ? from.cluster().send(to, TELL, call.payload())
-                    : from.cluster().request(to, ASK, call.payload());
+                    : from.cluster().request(to, ASK.withTimeout(call.timeout()), call.payload());
             var unused = result.whenComplete(
                     (reply, failure) -> stage.after(Duration.ZERO, () -> judge(call, reply, failure, probed)));
         }
@@ -241,7 +253,7 @@ public final class RequestsWorkload implements WorkloadType {
             } else if (reply instanceof byte[] bytes && !Arrays.equals(bytes, call.payload())) {
                 report(from, "a reply belongs to another request", call);
             } else if (stage.owes(Promise.CALL_ENDS, stalled)
-                    && stage.now().minus(call.began).compareTo(TIMEOUT) > 0) {
+                    && stage.now().minus(call.began).compareTo(call.timeout()) > 0) {
                 report(from, "a future completes after its timeout", call);
             } else if (failure != null
                     && !(failure instanceof RequestException)
@@ -249,7 +261,8 @@ public final class RequestsWorkload implements WorkloadType {
                 report(from, "a call fails with an undocumented exception\n" + failure, call);
             } else if (stage.owes(
                             Promise.CALL_SUCCEEDS, excuse(call, failure, probed).or(stalled))
-                    && failure != null) {
+                    && failure != null
+                    && !(call.outlastsTimeout() && failure instanceof RequestTimeoutException)) {
                 report(from, "a call between sound members fails\n" + failure, call);
             }
         }

@@ -210,6 +210,10 @@ final class VirtualConnection implements Connection {
 
     private void arrive() {
         Data data = travelling.remove();
+        if (drops() != dropsBefore) {
+            // On a slow link, it may have waited for seconds.
+            return;
+        }
         int bytes = data.bytes();
         data.onArrival().run();
         process.later(tcp.latency(remote, process.node()), () -> {
