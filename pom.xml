@@ -41,6 +41,7 @@
     <module>integrations/spring-boot-starter</module>
     <module>simulator/sim</module>
     <module>simulator/gossipsub</module>
+    <module>simulator/epidemic</module>
     <module>library/learning</module>
     <module>simulator/lab</module>
     <module>integrations/cache</module>
@@ -223,6 +224,11 @@
       <dependency>
         <groupId>dev.hearsay</groupId>
         <artifactId>hearsay-gossipsub-sim</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hearsay</groupId>
+        <artifactId>hearsay-epidemic</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

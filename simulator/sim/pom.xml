@@ -15,7 +15,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.sim.epidemic</internal.packages>
+    <internal.packages>dev.hearsay.sim.digest,dev.hearsay.sim.table,dev.hearsay.sim.time</internal.packages>
     <!-- One JVM is enough: seeds run on all cores, and a second JVM would compile everything again. -->
     <test.jit>${test.jit.simulations}</test.jit>
     <second.jdk.skip>false</second.jdk.skip>

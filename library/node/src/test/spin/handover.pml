@@ -1,5 +1,5 @@
 /*
- * The handover of one partition among three members: the states of Slot, and the rules of Handover.
+ * The handover of one partition among three members: the states of Slot, and the rules of PartitionHandover.
  *
  * Each member has its own opinion of who the owner is, which may change at any step. Any survey or transfer may fail,
  * and a take may arrive after its sender has given up. Member 2 may pause once, for less than the failover delay: the

@@ -1,7 +1,7 @@
 package dev.hearsay.agent;
 
 import dev.hearsay.agent.cli.Cli;
-import dev.hearsay.agent.cli.StandardOutput;
+import dev.hearsay.agent.cli.output.StandardOutput;
 
 /** Where the jar starts. */
 public final class Main {

@@ -2,10 +2,6 @@ package dev.hearsay.node;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.Cluster;
-import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Codec;
-import dev.hearsay.api.Conditions;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
@@ -14,17 +10,11 @@ import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.api.State;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.api.partition.Partitions;
-import dev.hearsay.api.service.Services;
-import dev.hearsay.api.topic.Topic;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Suspected;
-import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
@@ -40,8 +30,6 @@ import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SourceRunner;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
-import dev.hearsay.node.partition.NodePartitions;
-import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Members;
@@ -52,10 +40,6 @@ import dev.hearsay.node.serf.SerfLayer;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
-import dev.hearsay.node.topic.NodeTopics;
-import dev.hearsay.wire.Tags;
-import dev.hearsay.wire.Trailer;
-import dev.hearsay.wire.WireConfig;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,26 +47,21 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Optional;
-import java.util.OptionalDouble;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node as the application sees it, under either driver. It posts commands to the node's loop, reads what the loop has
- * published, and passes events to listeners. Each capability is a feature ({@link FeatureList}), which this class only
- * looks up.
+ * Puts a node together, under either driver, and passes its events to features and listeners. Each capability is a
+ * feature ({@link FeatureList}).
  *
  * @param <D> the driver
  */
 @SuppressWarnings("FutureReturnValueIgnored") // The second future of a whenComplete is of no use to anybody.
-public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
+public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     private final NodeSetup setup;
     /** The node's loop. */
     protected final D driver;
@@ -99,7 +78,9 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     private final Callbacks callbacks;
 
     private final RejectedCalls rejected;
-    private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
+    private final FeatureContext context = new Context();
+    private final OwnMetadata metadata = new OwnMetadata(context);
+    private final Departure departure;
     private final Shutdown shutdown;
     private final CompletableFuture<Void> closed;
     private final Promises promises;
@@ -128,7 +109,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
-        FeatureContext context = new Context();
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve, this::callSeedSource);
@@ -136,6 +116,12 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
         this.features = FeatureList.of(
                 context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
+        this.departure = new Departure(context, features, shutdown, this::onLeave);
+    }
+
+    @Override
+    final FeatureContext context() {
+        return context;
     }
 
     // ---- what drivers differ in
@@ -192,21 +178,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     // ---- what applications see
 
     @Override
-    public ClusterMember self() {
-        return members.self();
-    }
-
-    @Override
-    public List<ClusterMember> members() {
-        return members.all();
-    }
-
-    @Override
-    public Optional<ClusterMember> member(String name) {
-        return members.find(requireNonNull(name, "name is null"));
-    }
-
-    @Override
     public CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay) {
         return joins.join(seeds, replay);
     }
@@ -229,129 +200,37 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public CompletableFuture<Void> tags(Map<String, String> tags) {
-        return updateMeta(setup.meta(checkTags(tags)));
+        return metadata.tags(tags);
     }
 
     @Override
     public CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
-        Map<String, String> added = new TreeMap<>(checkTags(requireNonNull(set, "set is null")));
-        List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
-        CompletableFuture<Void> result = promise();
-        command(() -> {
-            boolean changed = promises.attempt(result, (node, now, out) -> {
-                Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
-                removed.forEach(tags::remove);
-                tags.putAll(added);
-                node.updateMeta(setup.withProcess(setup.meta(tags), node), now, out);
-            });
-            if (changed) {
-                driver.publish();
-                complete(result, null);
-            }
-        });
-        return result;
+        return metadata.changeTags(set, remove);
     }
 
     /** Replaces the node's metadata. */
     protected final CompletableFuture<Void> updateMeta(Bytes meta) {
-        CompletableFuture<Void> result = promise();
-        command(() -> {
-            driver.turn((node, now, out) -> node.updateMeta(setup.withProcess(meta, node), now, out));
-            driver.publish();
-            complete(result, null);
-        });
-        return result;
+        return metadata.updateMeta(meta);
     }
 
     @Override
     public CompletableFuture<Void> leave() {
-        CompletableFuture<Void> result = promise();
-        shutdown.whenLeft(() -> complete(result, null));
-        command(() -> handOverAndLeave(Long.MAX_VALUE));
-        return result;
+        return departure.leave();
     }
 
     @Override
     public CompletableFuture<Void> announceRestart(Duration within) {
-        int seconds = restartSeconds(within);
-        CompletableFuture<Void> result = promise();
-        if (!wire().serf()) {
-            fail(result, new IllegalStateException("a restart cannot be announced on bare memberlist: use leave"));
-            return result;
-        }
-        shutdown.whenLeft(() -> complete(result, null));
-        command(() -> prepareGoodbye(() -> {
-            boolean said = promises.attempt(
-                    result,
-                    (node, now, out) ->
-                            node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out));
-            if (said) {
-                driver.publish();
-            }
-        }));
-        return result;
+        return departure.announceRestart(within);
     }
 
     @Override
     public Subscription beforeLeave(Runnable action) {
-        beforeLeave.add(requireNonNull(action, "action is null"));
-        return () -> beforeLeave.remove(action);
-    }
-
-    /** Runs the actions of {@link #beforeLeave}, hands the shared state off with their writes, and then says goodbye. */
-    private void prepareGoodbye(Runnable goodbye) {
-        for (Runnable action : beforeLeave) {
-            try {
-                action.run();
-            } catch (RuntimeException e) {
-                callbacks.failures().failed("beforeLeave", e);
-            }
-        }
-        command(() -> state.handOff(shutdown.handoffNanos(), goodbye));
-    }
-
-    /** Checks the time, and rounds it up to whole seconds. */
-    private static int restartSeconds(Duration within) {
-        boolean positive = !requireNonNull(within, "within is null").isNegative() && !within.isZero();
-        if (!positive || within.compareTo(Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS)) > 0) {
-            throw new IllegalArgumentException("within is " + within + ": must be more than zero, and at most "
-                    + Duration.ofSeconds(Trailer.MAX_RESTART_SECONDS));
-        }
-        return (int) within.plusNanos(999_999_999).toSeconds();
+        return departure.beforeLeave(action);
     }
 
     /** Returns whether the node is closing. It still takes calls while it hands over, because that needs requests. */
     private boolean refusesCalls() {
         return shutdown.begun() && !features.handingOver();
-    }
-
-    private void handOverAndLeave(long atMostNanos) {
-        features.leave(atMostNanos, () -> prepareGoodbye(this::sayGoodbye));
-    }
-
-    private void sayGoodbye() {
-        onLeave();
-        driver.turn((node, now, out) -> node.leave(now, out));
-    }
-
-    @Override
-    public CompletableFuture<Boolean> forceLeave(String name, boolean prune) {
-        requireNonNull(name, "name is null");
-        CompletableFuture<Boolean> result = promise();
-        command(() -> {
-            boolean[] known = new boolean[1];
-            driver.turn((node, now, out) -> known[0] = node.forceLeave(name, prune, now, out));
-            driver.publish();
-            complete(result, known[0]);
-        });
-        return result;
-    }
-
-    @Override
-    public CompletableFuture<Void> event(String name, byte[] payload, boolean coalesce) {
-        requireNonNull(name, "name is null");
-        Bytes content = Bytes.of(requireNonNull(payload, "payload is null"));
-        return promises.attempt((node, now, out) -> node.fire(name, content, coalesce, now, out));
     }
 
     @Override
@@ -360,129 +239,13 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     }
 
     @Override
-    public Partitions.Builder partitions() {
-        return onSerf(NodePartitions.class, "there are no partitions on bare memberlist: use PartitionMap.of")
-                .builder();
-    }
-
-    @Override
     public Keys keys() {
         return serf.keys();
-    }
-
-    @Override
-    public State state() {
-        return onSerf(NodeSharedState.class, "there is no shared state on bare memberlist");
-    }
-
-    @Override
-    public <T> Topic<T> topic(String name, Codec<T> codec) {
-        requireNonNull(name, "name is null");
-        requireNonNull(codec, "codec is null");
-        return features.get(NodeTopics.class).topic(name, codec);
-    }
-
-    @Override
-    public Services services() {
-        return onSerf(Services.class, "there are no services on bare memberlist");
-    }
-
-    @Override
-    public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
-        checkCall(member, type, payload);
-        return requests().request(member, type, payload);
-    }
-
-    @Override
-    public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
-        checkCall(member, type, payload);
-        return requests().send(member, type, payload);
-    }
-
-    @Override
-    public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        requireNonNull(type, "type is null");
-        requireNonNull(handler, "handler is null");
-        return requests().register(type, handler);
-    }
-
-    @Override
-    public <T> T feature(Class<T> type) {
-        String name = requireNonNull(type, "type is null").getSimpleName();
-        return type == Conditions.class
-                ? features.get(type)
-                : onSerf(type, "there is no feature " + name + " on bare memberlist");
-    }
-
-    /** Looks up a feature that needs Serf's layer. */
-    private <F> F onSerf(Class<F> type, String refusal) {
-        if (setup.bare()) {
-            throw new IllegalStateException(refusal);
-        }
-        return features.get(type);
-    }
-
-    private static void checkCall(String member, RequestType<?, ?> type, Object payload) {
-        requireNonNull(member, "member is null");
-        requireNonNull(type, "type is null");
-        requireNonNull(payload, "payload is null");
-    }
-
-    private Requests requests() {
-        return onSerf(Requests.class, "there are no requests on bare memberlist");
     }
 
     /** Returns the links to other members, which belong to the loop. Any thread. */
     protected final Links links() {
         return features.get(FeatureList.LinkFeature.class).links();
-    }
-
-    @Override
-    public CompletableFuture<Optional<Coordinate>> coordinate(String member) {
-        requireNonNull(member, "member is null");
-        return promises.ask((node, now) -> Optional.ofNullable(node.coordinate(member)));
-    }
-
-    @Override
-    public CompletableFuture<Map<String, Coordinate>> coordinates() {
-        return promises.ask(Figures::coordinates);
-    }
-
-    @Override
-    public CompletableFuture<Optional<Duration>> roundTrip(String one, String other) {
-        requireNonNull(one, "one is null");
-        requireNonNull(other, "other is null");
-        return promises.ask((node, now) -> Figures.roundTrip(node, one, other));
-    }
-
-    @Override
-    public CompletableFuture<OptionalDouble> phi(String member) {
-        requireNonNull(member, "member is null");
-        return promises.ask((node, now) -> {
-            Double phi = Figures.phi(node, now).get(member);
-            return phi == null ? OptionalDouble.empty() : OptionalDouble.of(phi);
-        });
-    }
-
-    @Override
-    public CompletableFuture<List<Suspected>> suspicions() {
-        return promises.ask(Suspected::of);
-    }
-
-    @Override
-    public CompletableFuture<Map<String, Double>> phi() {
-        return promises.ask(Figures::phi);
-    }
-
-    @Override
-    public WireConfig wire() {
-        return driver.wire();
-    }
-
-    @Override
-    public void wire(UnaryOperator<WireConfig> change) {
-        requireNonNull(change, "change is null");
-        driver.wire(before -> requireNonNull(change.apply(before), "change has returned null"));
     }
 
     @Override
@@ -513,14 +276,7 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
 
     @Override
     public void close() {
-        // The other half of the time is for the goodbye.
-        shutdown.begin(() -> handOverAndLeave(shutdown.goodbyeNanos() / 2), stop -> {
-            if (features.closingNanos() > 0) {
-                features.afterClosing(() -> driver.execute(stop));
-            } else {
-                stop.run();
-            }
-        });
+        departure.close();
     }
 
     /**
@@ -575,15 +331,6 @@ public abstract class NodeCluster<D extends NodeLoop> implements Cluster {
     /** Returns the shared state, which the driver starts with the node. */
     protected final NodeSharedState shared() {
         return state;
-    }
-
-    /** Returns the tags, or throws an exception that says where a null is. */
-    private static Map<String, String> checkTags(Map<String, String> tags) {
-        requireNonNull(tags, "tags is null").forEach((key, value) -> {
-            requireNonNull(key, "a key in tags is null");
-            requireNonNull(value, () -> "the value of '" + key + "' in tags is null");
-        });
-        return tags;
     }
 
     /** The narrow view that features get of this node. */

@@ -1,6 +1,11 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.Fields;
+import dev.hearsay.wire.msgpack.RawBytes;
+import dev.hearsay.wire.msgpack.RawReader;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.hearsay.wire;
 
+import dev.hearsay.wire.message.Kind;
 import java.util.Arrays;
 
 /**

@@ -8,6 +8,13 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.state.Entry;
+import dev.hearsay.wire.message.CompactAckCodec;
+import dev.hearsay.wire.message.CoordinateCodec;
+import dev.hearsay.wire.message.SerfPushPullCodec;
+import dev.hearsay.wire.message.SerfSizes;
+import dev.hearsay.wire.message.StateCodec;
+import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.Utf8;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -240,11 +247,11 @@ public final class MemberlistSizes implements Sizes {
         return coordinate == null ? NIL : raw(CoordinateCodec.size(coordinate));
     }
 
-    static int sequence(int sequence) {
+    public static int sequence(int sequence) {
         return number(Integer.toUnsignedLong(sequence));
     }
 
-    static int number(long value) {
+    public static int number(long value) {
         if (value >>> 32 != 0) {
             return 9;
         }
@@ -254,26 +261,26 @@ public final class MemberlistSizes implements Sizes {
         return value < 0x80 ? 1 : value < 0x100 ? 2 : 3;
     }
 
-    static int ip(Address address) {
+    public static int ip(Address address) {
         return 1 + address.ipLength();
     }
 
-    static int text(String text) {
+    public static int text(String text) {
         return raw(Utf8.length(text));
     }
 
-    static int bytes(Bytes bytes) {
+    public static int bytes(Bytes bytes) {
         return raw(bytes.length());
     }
 
     /**
      * Returns the size of a byte string of that length, header included. Nil and an empty string both take one byte.
      */
-    static int raw(int length) {
+    public static int raw(int length) {
         return length + (length < 32 ? 1 : length < 0x10000 ? 3 : 5);
     }
 
-    static int container(int count) {
+    public static int container(int count) {
         return count < 16 ? 1 : count < 0x10000 ? 3 : 5;
     }
 }

@@ -2,6 +2,12 @@ package dev.hearsay.wire;
 
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Sizes;
+import dev.hearsay.wire.compression.Compressor;
+import dev.hearsay.wire.compression.Decompressor;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.message.MessageCodec;
+import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -2,6 +2,11 @@ package dev.hearsay.wire;
 
 import com.google.re2j.Pattern;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.Fields;
+import dev.hearsay.wire.msgpack.RawBytes;
+import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.Utf8;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

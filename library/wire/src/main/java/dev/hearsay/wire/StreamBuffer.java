@@ -1,5 +1,7 @@
 package dev.hearsay.wire;
 
+import dev.hearsay.wire.msgpack.ObjectScanner;
+
 /**
  * Buffers the bytes of a stream as they arrive. It finds the end of a msgpack object and remembers how far it has
  * looked, so the cost is linear however the bytes are cut. It allocates only for bytes that have arrived, never for an

@@ -3,6 +3,14 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.membership.Claim;
+import dev.hearsay.wire.compression.Compressor;
+import dev.hearsay.wire.message.ClaimStates;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.message.MessageCodec;
+import dev.hearsay.wire.message.SerfCodec;
+import dev.hearsay.wire.message.SerfPushPullCodec;
+import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,6 +1,9 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.StreamMessage;
+import dev.hearsay.wire.compression.Decompressor;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.msgpack.RawReader;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

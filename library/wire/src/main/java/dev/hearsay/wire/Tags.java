@@ -1,6 +1,8 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.hearsay.wire;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumSet;

@@ -8,6 +8,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.Versions;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.wire.message.Kind;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;

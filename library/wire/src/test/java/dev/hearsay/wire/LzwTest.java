@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.wire.Vectors.Vector;
+import dev.hearsay.wire.compression.LzwReader;
+import dev.hearsay.wire.compression.LzwWriter;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.Message;
 import dev.hearsay.wire.Vectors.Vector;
+import dev.hearsay.wire.message.Kind;
 import java.util.Arrays;
 import java.util.List;
 import net.jqwik.api.Arbitraries;

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Compresses as Go's {@code compress/lzw} does, in the plainest way: what {@link LzwWriter} is
+ * Compresses as Go's {@code compress/lzw} does, in the plainest way: what {@code LzwWriter} is
  * held against. It can also leave a full table alone.
  */
 final class ReferenceLzwWriter {

@@ -10,6 +10,8 @@ import dev.hearsay.core.Versions;
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.message.StateCodec;
 import java.util.Comparator;
 import java.util.List;
 import net.jqwik.api.Arbitraries;

@@ -8,6 +8,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Versions;
+import dev.hearsay.wire.message.Kind;
 import java.util.List;
 import java.util.Map;
 import net.jqwik.api.ForAll;

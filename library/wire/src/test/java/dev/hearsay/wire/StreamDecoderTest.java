@@ -14,6 +14,7 @@ import dev.hearsay.core.StreamMessage.SerfState;
 import dev.hearsay.core.StreamMessage.StatusTime;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.wire.message.Kind;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

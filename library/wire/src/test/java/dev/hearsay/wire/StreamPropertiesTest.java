@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.wire.Vectors.Vector;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.message.SerfPushPullCodec;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

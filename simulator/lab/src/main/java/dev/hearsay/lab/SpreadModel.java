@@ -2,6 +2,7 @@ package dev.hearsay.lab;
 
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.lab.spread.CentralServer;
 import dev.hearsay.lab.spread.EntrySpread;
 import dev.hearsay.lab.spread.SpreadListener;
@@ -9,7 +10,6 @@ import dev.hearsay.lab.spread.SpreadRun;
 import dev.hearsay.lab.spread.SpreadTotals;
 import dev.hearsay.sim.Latency;
 import dev.hearsay.sim.Network;
-import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -55,7 +55,7 @@ public final class Adversary {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             engine.input(this);
         }
 

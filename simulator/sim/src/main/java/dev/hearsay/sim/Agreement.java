@@ -3,6 +3,7 @@ package dev.hearsay.sim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.sim.table.Names;
 import java.util.List;
 import java.util.function.Predicate;
 

@@ -3,6 +3,7 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
 import dev.hearsay.sim.PacketArrival.Packet;
+import dev.hearsay.sim.digest.Digest;
 import org.jspecify.annotations.Nullable;
 
 /** Carries packets between machines. It decides the fate of each, and counts it. */

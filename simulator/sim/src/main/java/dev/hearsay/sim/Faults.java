@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.sim.time.MachineClock;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,10 +1,12 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.sim.time.Occurrence;
+
 /** An occurrence that ends as an input to the process of a node: it is traced, and it waits while the process is paused. */
 abstract class Input extends Occurrence {
     final SimNode node;
 
-    /** What kind of input this is, one of {@link Digest}'s numbers. */
+    /** What kind of input this is, one of {@code Digest}'s numbers. */
     final int kind;
 
     /** A hash of the input's content. */

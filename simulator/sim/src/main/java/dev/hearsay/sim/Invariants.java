@@ -7,6 +7,7 @@ import dev.hearsay.core.membership.Incarnation;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.sim.table.Names;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,7 @@ abstract class OwnInput extends Input {
     }
 
     @Override
-    final void arrive() {
+    public final void arrive() {
         process.engine().input(this);
     }
 

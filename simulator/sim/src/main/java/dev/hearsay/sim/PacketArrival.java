@@ -16,7 +16,7 @@ final class PacketArrival extends Input {
      *
      * @param source where it says it comes from
      * @param bytes its length as it was sent
-     * @param digest what {@link Digest} makes of the message
+     * @param digest what {@code Digest} makes of the message
      */
     record Packet(Address source, Message message, int bytes, int kind, long digest) {}
 
@@ -31,7 +31,7 @@ final class PacketArrival extends Input {
     }
 
     @Override
-    void arrive() {
+    public void arrive() {
         engine.input(this);
     }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.sim.time.Occurrence;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +103,7 @@ final class Processor {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             if (turn != this) {
                 return;
             }

@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
+import dev.hearsay.sim.digest.Digest;
 
 /** A process learns that its machine refused a packet. */
 final class SendFailed extends OwnInput {

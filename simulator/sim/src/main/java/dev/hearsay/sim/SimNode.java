@@ -6,6 +6,8 @@ import dev.hearsay.core.membership.Incarnation;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.sim.digest.Digest;
+import dev.hearsay.sim.time.MachineClock;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

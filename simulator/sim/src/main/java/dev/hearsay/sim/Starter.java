@@ -6,6 +6,8 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.sim.table.Beliefs;
+import dev.hearsay.sim.table.SharedTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -3,6 +3,8 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
+import dev.hearsay.sim.digest.Digest;
+import dev.hearsay.sim.time.Occurrence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -212,7 +214,7 @@ final class Stream {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             if (answered || opener.node().process() != opener) {
                 return;
             }
@@ -243,7 +245,7 @@ final class Stream {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             if (node.process() == acceptor) {
                 engine.input(this);
             } else if (!answered && !node.isOff()) {
@@ -294,7 +296,7 @@ final class Stream {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             engine.input(this);
         }
 
@@ -334,7 +336,7 @@ final class Stream {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             if (failure == StreamFailure.TIMEOUT && !answered && flows()) {
                 prolonged = true;
                 limit();

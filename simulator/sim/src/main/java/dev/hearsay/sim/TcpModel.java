@@ -2,6 +2,7 @@ package dev.hearsay.sim;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.StreamFailure;
+import dev.hearsay.sim.digest.Digest;
 import org.jspecify.annotations.Nullable;
 
 /**

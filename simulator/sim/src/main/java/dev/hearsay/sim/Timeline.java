@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.sim.time.Occurrence;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -125,7 +126,7 @@ public final class Timeline {
     public void schedule(long delayNanos, Runnable action) {
         engine().add(new Occurrence(now() + Math.max(0, delayNanos), NO_MACHINE, FROM_APPLICATIONS, sequence++) {
             @Override
-            void arrive() {
+            public void arrive() {
                 action.run();
             }
         });
@@ -188,7 +189,7 @@ public final class Timeline {
         }
 
         @Override
-        void arrive() {
+        public void arrive() {
             atOnce = busySince == time ? atOnce + 1 : 0;
             busySince = time;
             if (atOnce > MAX_AT_ONCE) {

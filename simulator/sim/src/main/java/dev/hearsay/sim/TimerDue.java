@@ -1,6 +1,7 @@
 package dev.hearsay.sim;
 
 import dev.hearsay.core.Timer;
+import dev.hearsay.sim.digest.Digest;
 
 /** A timer comes due in the process that asked for it. */
 final class TimerDue extends OwnInput {

@@ -1,5 +1,6 @@
 package dev.hearsay.sim;
 
+import dev.hearsay.sim.digest.Digest;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;

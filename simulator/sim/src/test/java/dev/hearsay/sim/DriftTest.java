@@ -8,6 +8,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Message;
 import dev.hearsay.core.Prng;
+import dev.hearsay.sim.time.MachineClock;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -13,6 +13,7 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.sim.digest.Digest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

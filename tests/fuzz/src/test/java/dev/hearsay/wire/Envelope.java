@@ -1,5 +1,9 @@
 package dev.hearsay.wire;
 
+import dev.hearsay.wire.compression.Compressor;
+import dev.hearsay.wire.compression.Decompressor;
+import dev.hearsay.wire.message.Kind;
+import dev.hearsay.wire.msgpack.RawWriter;
 import java.util.Arrays;
 import java.util.zip.CRC32;
 

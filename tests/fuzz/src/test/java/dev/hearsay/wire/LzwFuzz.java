@@ -7,6 +7,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.fuzz.Allocation;
 import dev.hearsay.fuzz.Input;
 import dev.hearsay.fuzz.Seeds;
+import dev.hearsay.wire.compression.LzwReader;
+import dev.hearsay.wire.compression.LzwWriter;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;

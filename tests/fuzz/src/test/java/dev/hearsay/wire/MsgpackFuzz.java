@@ -6,6 +6,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.hearsay.fuzz.Allocation;
 import dev.hearsay.fuzz.Input;
 import dev.hearsay.fuzz.Seeds;
+import dev.hearsay.wire.msgpack.ObjectScanner;
+import dev.hearsay.wire.msgpack.RawReader;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.stream.Stream;

@@ -52,6 +52,7 @@ class TidyTest {
     @Test
     void theSimulatorsEngineTouchesNoClockNoChanceAndNoOutside() {
         none(BannedApis.check(classes("simulator/sim").that(DescribedPredicate.not(FIXTURE))));
+        none(BannedApis.check(classes("simulator/epidemic")));
         none(BannedApis.check(classes("simulator/lab").that(JavaClass.Predicates.resideInAPackage("..spread"))));
     }
 
@@ -76,6 +77,7 @@ class TidyTest {
     void noTraceHangsOnTheOrderOfAHashContainer() {
         none(HashOrder.check(repository.java("library/core", "main")));
         none(HashOrder.check(repository.java("simulator/sim", "main")));
+        none(HashOrder.check(repository.java("simulator/epidemic", "main")));
         none(HashOrder.check(repository.java("simulator/lab", "main")));
     }
 

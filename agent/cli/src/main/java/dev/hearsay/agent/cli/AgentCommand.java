@@ -1,6 +1,8 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Agent;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;

@@ -1,6 +1,12 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.CommandName;
+import dev.hearsay.agent.cli.args.GoFlags;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.ClientCommand;
+import dev.hearsay.agent.cli.command.PlainCommand;
+import dev.hearsay.agent.cli.lease.LockCommand;
+import dev.hearsay.agent.cli.output.StandardOutput;
 import dev.hearsay.agent.cli.sim.SimCommand;
 import dev.hearsay.agent.lean.PlainArguments;
 import java.io.PrintStream;

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.cli.sim.SimCommand;
 import java.io.PrintStream;
 import java.util.ArrayList;

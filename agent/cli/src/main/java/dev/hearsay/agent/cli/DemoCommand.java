@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.demo.Demo;
 import dev.hearsay.agent.demo.DemoSettings;
 import java.io.PrintStream;

@@ -3,6 +3,8 @@ package dev.hearsay.agent.cli;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.cli.command.FormattedCommand;
+import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.remote.Doctor;
 import dev.hearsay.agent.rpc.RpcClient;
@@ -43,12 +45,12 @@ final class DoctorCommand extends FormattedCommand {
     }
 
     @Override
-    String doing() {
+    protected String doing() {
         return "examining the members";
     }
 
     @Override
-    int run(RpcClient agent) throws IOException, RpcException {
+    protected int run(RpcClient agent) throws IOException, RpcException {
         ObjectMapper mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         byte[] body = agent.doctor();
         Doctor.Report report = mapper.readValue(body, Doctor.Report.class);

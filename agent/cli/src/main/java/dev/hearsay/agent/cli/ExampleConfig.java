@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.config.Setting;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,6 +2,9 @@ package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Browser;
 import dev.hearsay.agent.Signals;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.http.LabServer;
 import dev.hearsay.agent.http.server.Dispatcher;
 import dev.hearsay.node.text.HostPort;

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.agent.cli.args.UsageException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URLDecoder;

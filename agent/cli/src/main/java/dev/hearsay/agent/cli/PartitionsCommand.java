@@ -1,6 +1,11 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.PartitionOption;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.FormattedCommand;
+import dev.hearsay.agent.cli.output.Columns;
+import dev.hearsay.agent.cli.output.ValueText;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.PartitionsBody;
 import dev.hearsay.agent.lean.GoJson;
@@ -98,7 +103,7 @@ final class PartitionsCommand extends FormattedCommand {
     }
 
     @Override
-    void check() throws UsageException {
+    protected void check() throws UsageException {
         for (String filter : amongFlag) {
             set(PartitionOption.AMONG, filter);
         }
@@ -116,12 +121,12 @@ final class PartitionsCommand extends FormattedCommand {
     }
 
     @Override
-    String doing() {
+    protected String doing() {
         return "retrieving members";
     }
 
     @Override
-    int run(RpcClient agent) throws IOException, RpcException {
+    protected int run(RpcClient agent) throws IOException, RpcException {
         List<RpcMember> members = agent.members("", "alive|leaving", Map.of());
         if (!agent.joining().isEmpty()) {
             throw new RpcException(agent.joining() + ": try again");

@@ -1,5 +1,10 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.args.Verb;
+import dev.hearsay.agent.cli.command.ValueCommand;
+import dev.hearsay.agent.cli.output.ValueText;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
@@ -63,12 +68,12 @@ final class RequestCommand extends ValueCommand {
     }
 
     @Override
-    int maxValueBytes() {
+    protected int maxValueBytes() {
         return Request.MAX_BYTES;
     }
 
     @Override
-    void check() throws UsageException {
+    protected void check() throws UsageException {
         choose(Stream.concat(Stream.of(UNNAMED.name()), words.stream()).toList());
         if (valueByFlag() && args().size() > 2) {
             throw new UsageException("give the payload either as BYTES or with -file");
@@ -79,7 +84,7 @@ final class RequestCommand extends ValueCommand {
     }
 
     @Override
-    int run(RpcClient agent) throws IOException, RpcException {
+    protected int run(RpcClient agent) throws IOException, RpcException {
         byte[] reply = agent.messages().request(arg(0), arg(1), payload, timeout);
         if (json) {
             Map<String, Object> fields = new LinkedHashMap<>(Map.of("member", arg(0)));

@@ -2,6 +2,12 @@ package dev.hearsay.agent.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.args.Verb;
+import dev.hearsay.agent.cli.command.ValueCommand;
+import dev.hearsay.agent.cli.output.StreamPrinter;
+import dev.hearsay.agent.cli.output.ValueText;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.agent.rpc.MessageClient;
 import dev.hearsay.agent.rpc.RpcClient;
@@ -88,17 +94,17 @@ final class TopicCommand extends ValueCommand {
     }
 
     @Override
-    boolean valueByFlag() {
+    protected boolean valueByFlag() {
         return linesFlag || super.valueByFlag();
     }
 
     @Override
-    int maxValueBytes() {
+    protected int maxValueBytes() {
         return Topic.MAX_BYTES;
     }
 
     @Override
-    void check() throws UsageException {
+    protected void check() throws UsageException {
         choose(words, words.size() == 1 ? "follow" : null);
         fileOnly("publish");
         only("-lines", linesFlag, "publish");
@@ -116,7 +122,7 @@ final class TopicCommand extends ValueCommand {
     }
 
     @Override
-    int run(RpcClient agent) throws IOException, RpcException {
+    protected int run(RpcClient agent) throws IOException, RpcException {
         MessageClient messages = agent.messages();
         if (verb().equals("follow")) {
             messages.follow(arg(0), last);

@@ -1,5 +1,9 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.CliCommand;
+import dev.hearsay.agent.cli.output.Columns;
+import dev.hearsay.agent.cli.output.ValueText;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
 import java.io.PrintStream;

@@ -1,6 +1,7 @@
 package dev.hearsay.agent.cli;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.agent.cli.command.CliCommand;
 import java.io.PrintStream;
 import picocli.CommandLine.Command;
 

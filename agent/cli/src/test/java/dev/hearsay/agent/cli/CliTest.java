@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.Hearsay;
 import dev.hearsay.agent.FakeCluster;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;

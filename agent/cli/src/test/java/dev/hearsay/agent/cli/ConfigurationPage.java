@@ -1,5 +1,7 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.config.SettingFacts;
 import dev.hearsay.core.Config;

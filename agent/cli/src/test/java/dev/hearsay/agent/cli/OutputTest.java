@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.agent.FakeCluster;
 import dev.hearsay.agent.InsideAgent;
+import dev.hearsay.agent.cli.output.StandardOutput;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogLine;
 import dev.hearsay.agent.log.LogRing;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.cli.args.GoFlags;
+import dev.hearsay.agent.cli.command.PlainCommand;
 import dev.hearsay.agent.lean.PlainArguments;
 import java.lang.reflect.Field;
 import java.util.ArrayList;

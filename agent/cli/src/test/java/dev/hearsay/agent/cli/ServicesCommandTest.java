@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hearsay.agent.InsideAgent;
+import dev.hearsay.agent.cli.service.ServicePrinter;
 import dev.hearsay.agent.rpc.RpcClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

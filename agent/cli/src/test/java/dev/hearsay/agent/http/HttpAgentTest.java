@@ -150,7 +150,7 @@ class HttpAgentTest {
             List<String> command = AgentProcess.hearsay("members", "-rpc-addr=" + agent.rpc());
             command.add(1, "-Xlog:class+load");
             String loaded = output(command, 0);
-            assertTrue(loaded.contains("dev.hearsay.agent.cli.MembersCommand"), "the log lists classes");
+            assertTrue(loaded.contains("dev.hearsay.agent.cli.serf.MembersCommand"), "the log lists classes");
             for (String name : List.of("codec.http", "databind", "micrometer", "agent.http")) {
                 assertFalse(loaded.contains(name + "."), name);
             }

@@ -12,9 +12,9 @@ import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.state.exchange.Exchange;
 import dev.hearsay.core.state.exchange.ExchangeContext;
-import dev.hearsay.core.state.exchange.Handoff;
 import dev.hearsay.core.state.exchange.Offers;
 import dev.hearsay.core.state.exchange.Responder;
+import dev.hearsay.core.state.exchange.StateHandoff;
 import dev.hearsay.core.state.merge.DeltaMutator;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.Merging.Outcome;
@@ -56,7 +56,7 @@ public final class SharedState {
     private final Offers offers;
     private final Responder responder;
     private final Exchange exchange;
-    private final Handoff handoff;
+    private final StateHandoff handoff;
     private final OwnFacts ownFacts;
 
     /**
@@ -106,7 +106,7 @@ public final class SharedState {
                 tombstones,
                 offers);
         exchange = new Exchange(parts, node.config().protocolPeriodNanos(), node.random());
-        handoff = new Handoff(parts, exchange);
+        handoff = new StateHandoff(parts, exchange);
         responder = new Responder(parts, exchange, handoff);
     }
 

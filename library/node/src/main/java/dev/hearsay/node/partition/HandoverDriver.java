@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Connects a {@link Handover} to the node's requests, timers and application. Runs on the loop, unless stated otherwise. */
+/** Connects a {@link PartitionHandover} to the node's requests, timers and application. Runs on the loop, unless stated otherwise. */
 final class HandoverDriver implements HandoverOutbox {
     /** How long the last calls of {@code onRelease} may delay the end of a node: half of what {@code close()} waits. */
     private static final long LAST_RELEASES_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -24,7 +24,7 @@ final class HandoverDriver implements HandoverOutbox {
     private final Routes routes;
     private final HandoverLog log;
     private final Application application;
-    private final Handover machine;
+    private final PartitionHandover machine;
     private final Map<Long, CompletableFuture<byte[]>> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private long lastTake;
@@ -35,11 +35,11 @@ final class HandoverDriver implements HandoverOutbox {
         this.routes = new Routes(host);
         this.log = new HandoverLog(host, settings, counters);
         this.application = new Application(host, settings, log);
-        this.machine = new Handover(host.name(), settings, map, now(), this);
+        this.machine = new PartitionHandover(host.name(), settings, map, now(), this);
     }
 
-    private Handover.Time now() {
-        return new Handover.Time(host.loop().nanoTime(), host.context().poolMillis());
+    private PartitionHandover.Time now() {
+        return new PartitionHandover.Time(host.loop().nanoTime(), host.context().poolMillis());
     }
 
     private InventoryCodec codec() {

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /** Tells the operator what a handover loses or waits for. Runs on the loop, unless stated otherwise. */
 final class HandoverLog {
-    private static final Logger log = LoggerFactory.getLogger(Handover.class);
+    private static final Logger log = LoggerFactory.getLogger(PartitionHandover.class);
     private static final int MAX_NAMED = 10;
 
     /** Discards within this time share a line. */

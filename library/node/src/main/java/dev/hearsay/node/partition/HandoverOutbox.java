@@ -4,7 +4,7 @@ import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.List;
 
-/** All that a {@link Handover} does to the world. Only {@link #ended} may call back before it has returned. */
+/** All that a {@link PartitionHandover} does to the world. Only {@link #ended} may call back before it has returned. */
 interface HandoverOutbox {
     /** A timer is stale unless the handover still waits for that time. */
     record Timer(Kind kind, long at) {
@@ -44,13 +44,13 @@ interface HandoverOutbox {
         }
     }
 
-    /** Leads to {@link Handover#onAnswer}, {@link Handover#onNoHandler} or {@link Handover#onUnanswered}. */
+    /** Leads to {@link PartitionHandover#onAnswer}, {@link PartitionHandover#onNoHandler} or {@link PartitionHandover#onUnanswered}. */
     void ask(Question question, Inventory inventory);
 
-    /** Leads to {@link Handover#onTaken} or {@link Handover#onNotTaken}. */
+    /** Leads to {@link PartitionHandover#onTaken} or {@link PartitionHandover#onNotTaken}. */
     void take(Transfers.Transfer transfer, Inventory wanted);
 
-    /** Leads to {@link Handover#onGone} if the member's machine refuses a connection. */
+    /** Leads to {@link PartitionHandover#onGone} if the member's machine refuses a connection. */
     void checkGone(String member);
 
     /** Answers a take. A repeated answer must wait until the links are free. */
@@ -59,7 +59,7 @@ interface HandoverOutbox {
     /** Calls {@code onAcquire} with the first state, after {@code onConflict} has merged any others into it. */
     void acquire(int partition, List<byte[]> states);
 
-    /** Calls {@code onRelease}, which leads to {@link Handover#onReleased}. */
+    /** Calls {@code onRelease}, which leads to {@link PartitionHandover#onReleased}. */
     void release(int partition);
 
     void discarded(int partition, byte[] state, Discard why);

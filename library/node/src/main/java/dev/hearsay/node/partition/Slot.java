@@ -168,7 +168,7 @@ final class Slot {
      *
      * @param salt above 0 and peculiar to this node, so that two members do not choose the same origin
      */
-    void acquireIfComplete(Handover.Time now, int salt, HandoverOutbox out) {
+    void acquireIfComplete(PartitionHandover.Time now, int salt, HandoverOutbox out) {
         if (!is(State.TAKING) || !transfers.stream().allMatch(Transfer::hasArrived)) {
             return;
         }

@@ -3,9 +3,9 @@ package dev.hearsay.experiment.run;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.dissemination.Dissemination;
 import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.sim.Network;
-import dev.hearsay.sim.epidemic.Theory;
 
 /**
  * Predicts how many members push in rounds reaches, with the scenario's fan-out, loss and latency. The origin first

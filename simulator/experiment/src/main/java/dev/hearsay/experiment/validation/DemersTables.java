@@ -2,11 +2,11 @@ package dev.hearsay.experiment.validation;
 
 import static dev.hearsay.experiment.validation.Trials.mean;
 
+import dev.hearsay.epidemic.Rumor;
+import dev.hearsay.epidemic.Rumor.Outcome;
+import dev.hearsay.epidemic.RumorVariant;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
-import dev.hearsay.sim.epidemic.Rumor;
-import dev.hearsay.sim.epidemic.Rumor.Outcome;
-import dev.hearsay.sim.epidemic.RumorVariant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

@@ -2,9 +2,9 @@ package dev.hearsay.experiment.validation;
 
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.detector.PhiAccrual;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
-import dev.hearsay.sim.epidemic.Theory;
 import java.util.ArrayList;
 import java.util.List;
 

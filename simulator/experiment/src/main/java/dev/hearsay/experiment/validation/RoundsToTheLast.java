@@ -2,12 +2,12 @@ package dev.hearsay.experiment.validation;
 
 import static dev.hearsay.experiment.validation.Trials.mean;
 
+import dev.hearsay.epidemic.Broadcast;
+import dev.hearsay.epidemic.Broadcast.Outcome;
+import dev.hearsay.epidemic.Broadcast.Way;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
-import dev.hearsay.sim.epidemic.Broadcast;
-import dev.hearsay.sim.epidemic.Broadcast.Outcome;
-import dev.hearsay.sim.epidemic.Broadcast.Way;
-import dev.hearsay.sim.epidemic.Theory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,10 +1,10 @@
 package dev.hearsay.experiment.validation;
 
 import dev.hearsay.core.Config;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import dev.hearsay.sim.Network;
-import dev.hearsay.sim.epidemic.Theory;
 import dev.hearsay.sim.rumor.RumorResult;
 import dev.hearsay.sim.rumor.RumorSpread;
 import java.time.Duration;

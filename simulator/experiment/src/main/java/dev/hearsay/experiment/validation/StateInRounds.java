@@ -4,11 +4,11 @@ import static dev.hearsay.experiment.validation.Trials.mean;
 
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
+import dev.hearsay.epidemic.Broadcast;
+import dev.hearsay.epidemic.Broadcast.Way;
 import dev.hearsay.experiment.spread.WriteSpread;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
-import dev.hearsay.sim.epidemic.Broadcast;
-import dev.hearsay.sim.epidemic.Broadcast.Way;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

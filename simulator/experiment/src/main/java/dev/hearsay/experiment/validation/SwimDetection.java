@@ -2,11 +2,11 @@ package dev.hearsay.experiment.validation;
 
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Message;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import dev.hearsay.sim.SimNode;
 import dev.hearsay.sim.Simulation;
-import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

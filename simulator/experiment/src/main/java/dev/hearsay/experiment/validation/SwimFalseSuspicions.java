@@ -1,10 +1,10 @@
 package dev.hearsay.experiment.validation;
 
 import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.epidemic.Theory;
 import dev.hearsay.experiment.validation.Table.Figure;
 import dev.hearsay.experiment.validation.Table.Row;
 import dev.hearsay.sim.Simulation;
-import dev.hearsay.sim.epidemic.Theory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -112,7 +112,7 @@ public final class Validation {
                 everything in virtual time on all cores and takes a few minutes. Every
                 figure follows from the seed: the same command writes the same page, on any machine and with any number of threads.
 
-                There are two kinds of experiments. The *models* (package `sim.epidemic`) are the papers' own: synchronous rounds, and
+                There are two kinds of experiments. The *models* (package `epidemic`) are the papers' own: synchronous rounds, and
                 nothing of our protocol. They show that we have understood the paper. *Production* is the code that runs in an agent, in
                 the simulator. It shows what became of the paper.
 

@@ -1,5 +1,5 @@
 /**
- * The papers' figures measured again: the models of {@code sim.epidemic} and the production code side by side with what was
+ * The papers' figures measured again: the models of {@code epidemic} and the production code side by side with what was
  * published. {@link dev.hearsay.experiment.validation.Validation} runs everything and writes {@code docs/validation.md}.
  *
  * <p>Running both separates a misreading of a paper from a fault in the protocol. Tests run a small form of each

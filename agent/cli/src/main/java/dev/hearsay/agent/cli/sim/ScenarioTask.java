@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import dev.hearsay.experiment.scenario.ScenarioSource;

@@ -1,6 +1,6 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.CliCommand;
+import dev.hearsay.agent.cli.command.CliCommand;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

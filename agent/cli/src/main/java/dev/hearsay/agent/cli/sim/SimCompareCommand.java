@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.compare.CompareException;
 import dev.hearsay.experiment.compare.ComparedResult;
 import dev.hearsay.experiment.compare.Comparison;

@@ -2,9 +2,9 @@ package dev.hearsay.agent.cli.sim;
 
 import static dev.hearsay.agent.lean.GoJson.object;
 
-import dev.hearsay.agent.cli.Columns;
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
 import dev.hearsay.experiment.scenario.Scenario;

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.report.JsonResult;
 import dev.hearsay.experiment.run.Metric.Unit;
 import dev.hearsay.experiment.run.RunResult;

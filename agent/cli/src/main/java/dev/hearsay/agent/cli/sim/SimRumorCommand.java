@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.lean.GoJson;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.rumor.RumorResult;

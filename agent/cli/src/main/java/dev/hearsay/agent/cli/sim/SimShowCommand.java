@@ -1,6 +1,6 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.scenario.ReadyScenarios;
 import java.io.PrintStream;
 import java.util.ArrayList;

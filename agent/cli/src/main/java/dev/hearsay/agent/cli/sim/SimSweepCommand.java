@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.Terminal;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.sweep.LocalEngine;
 import dev.hearsay.experiment.sweep.ScenarioRunner;
 import dev.hearsay.experiment.sweep.SweepException;

@@ -1,7 +1,7 @@
 package dev.hearsay.agent.cli.sim;
 
-import dev.hearsay.agent.cli.CliCommand;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.experiment.compare.CompareException;
 import dev.hearsay.experiment.scenario.ScenarioException;
 import dev.hearsay.experiment.sweep.SweepException;

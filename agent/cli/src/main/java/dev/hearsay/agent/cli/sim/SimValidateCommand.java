@@ -1,8 +1,8 @@
 package dev.hearsay.agent.cli.sim;
 
 import dev.hearsay.agent.Terminal;
-import dev.hearsay.agent.cli.FlagValues;
-import dev.hearsay.agent.cli.UsageException;
+import dev.hearsay.agent.cli.args.FlagValues;
+import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.experiment.sweep.LocalEngine;
 import dev.hearsay.experiment.validation.Section;
 import dev.hearsay.experiment.validation.Trials;

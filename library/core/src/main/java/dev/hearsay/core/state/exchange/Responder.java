@@ -22,9 +22,9 @@ public final class Responder {
     private final ExchangeContext context;
     private final StateTable table;
     private final Exchange exchange;
-    private final Handoff handoff;
+    private final StateHandoff handoff;
 
-    public Responder(ExchangeContext context, Exchange exchange, Handoff handoff) {
+    public Responder(ExchangeContext context, Exchange exchange, StateHandoff handoff) {
         this.context = context;
         this.table = context.state().table();
         this.exchange = exchange;

@@ -1,0 +1,78 @@
+package dev.hearsay.agent.cli.data;
+
+import static dev.hearsay.agent.lean.GoJson.object;
+
+import dev.hearsay.agent.cli.args.UsageException;
+import dev.hearsay.agent.cli.args.Verb;
+import dev.hearsay.agent.cli.command.SharedCommand;
+import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.agent.rpc.StateClient;
+import dev.hearsay.api.StateType;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code hearsay counter}. */
+@Command(
+        name = "counter",
+        sortOptions = false,
+        customSynopsis = {"hearsay counter get [options] NAME", "   or: hearsay counter add [options] NAME [AMOUNT]"},
+        description = {"", "Reads and changes counters that all members share. Concurrent additions all count.", ""},
+        footer = {
+            "",
+            "Examples:",
+            "  hearsay counter add deploys",
+            "  hearsay counter add credit -5",
+            "  hearsay counter get credit"
+        })
+public final class CounterCommand extends SharedCommand {
+    private static final List<Verb> VERBS =
+            List.of(Verb.of("get", "NAME", "reading counter"), Verb.of("add", "NAME [AMOUNT]", "writing counter"));
+
+    @Parameters(
+            arity = "0..*",
+            hideParamSyntax = true,
+            paramLabel = "get|add",
+            description = "What to do. AMOUNT is a whole number, 1 by default. A negative one subtracts.")
+    private final List<String> words = new ArrayList<>();
+
+    private long amount = 1;
+
+    public CounterCommand(PrintStream out, PrintStream err) {
+        super("counter", VERBS, out, err);
+    }
+
+    @Override
+    protected void check() throws UsageException {
+        choose(words);
+        String text = arg(1);
+        if (!text.isEmpty()) {
+            try {
+                amount = Long.parseLong(text);
+            } catch (NumberFormatException e) {
+                throw UsageException.invalid(
+                        "AMOUNT", text, "must be a whole number from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE);
+            }
+        }
+    }
+
+    @Override
+    protected int run(RpcClient agent) throws IOException, RpcException {
+        StateClient state = agent.state();
+        String name = arg(0);
+        long value = verb().equals("add")
+                ? state.count(name, amount).number()
+                : state.get(StateType.COUNTER, name).number();
+        if (json) {
+            out.println(GoJson.show(object("counter", name, "value", value)));
+        } else {
+            out.println(value);
+        }
+        return 0;
+    }
+}

@@ -1,0 +1,5 @@
+/** The command {@code peer}, which runs a GossipSub peer. */
+@NullMarked
+package dev.hearsay.agent.cli.peer;
+
+import org.jspecify.annotations.NullMarked;

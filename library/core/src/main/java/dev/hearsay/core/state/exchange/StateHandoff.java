@@ -1,0 +1,272 @@
+package dev.hearsay.core.state.exchange;
+
+import dev.hearsay.core.Event;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.Timer;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.merge.Chunks;
+import dev.hearsay.core.state.merge.Merging;
+import dev.hearsay.core.state.merge.UnreplicatedWrites;
+import dev.hearsay.core.state.spread.Partners;
+import dev.hearsay.core.state.spread.Sending;
+import dev.hearsay.core.state.table.StateTable;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives this node's entries to a member that stays, the heir, before the node leaves.
+ *
+ * <p>A job writes 2,000 keys and closes. Gossip has spread a third of them by then, and others ignore a member that has
+ * left. So the node compares with one member, and offers it what it lacks, chunk by chunk. The reply to the last offer
+ * is the receipt. A member that is leaving itself, or has no room, says so in its reply, and the node turns to another.
+ * So it does after a silence. If a silent member has restarted at another address, the new process is asked.
+ *
+ * <p>If the difference is too large to be listed, the node offers its own unconfirmed writes. A member that is far
+ * behind fetches the rest by itself, and the node waits while that makes progress. One that has more entries, or
+ * does not fetch, is offered the rest too: the members that confirmed those may be leaving as well.
+ */
+public final class StateHandoff {
+    /** How long the handoff goes on without progress: as long as a stream may be silent by default. */
+    private static final long PATIENCE_NANOS = 10_000_000_000L;
+
+    /** How long a comparison waits for a packet before another member is tried: a round trip between continents. */
+    private static final long TICK_NANOS = 300_000_000;
+
+    private enum Step {
+        /** The node is not leaving. */
+        STAYING,
+        /** A comparison with the heir is under way, or the next tick begins one. */
+        COMPARING,
+        /** An offer is on its way to the heir. */
+        OFFERING,
+        /** Everything is handed off, or the time is up. */
+        OVER
+    }
+
+    private final StateTable table;
+    private final Merging merging;
+    private final UnreplicatedWrites unreplicated;
+    private final Partners partners;
+    private final Sending sending;
+    private final Exchange exchange;
+
+    /** Members that will not keep what they are offered. */
+    private final Set<String> unfit = new LinkedHashSet<>();
+
+    /** Members that were silent or unfit. None is asked again before all others were, because most may be dead. */
+    private final Set<String> tried = new LinkedHashSet<>();
+
+    /** The entries that the heir lacks, and the chunk that is on its way. */
+    private final Deque<Entry> lacking = new ArrayDeque<>(0);
+
+    private List<Entry> offered = List.of();
+    private Step step = Step.STAYING;
+    private @Nullable Member heir;
+    private long stream;
+
+    /** Whether the heir has everything once it has {@link #lacking}. */
+    private boolean whole;
+
+    /** Whether there was any member to ask. */
+    private boolean asked;
+
+    /** How long the next comparison waits for a packet. It grows, for slow networks. */
+    private long answerNanos = TICK_NANOS;
+
+    /**
+     * Whether the next comparison uses a stream. Each silence switches it: members ignore the packets of a node that they
+     * take for failed, or whose name they still list at another address.
+     */
+    private boolean overStream;
+
+    private long comparedAt;
+    private long progressAt;
+    private long begunAt;
+    private long limitNanos;
+
+    public StateHandoff(ExchangeContext context, Exchange exchange) {
+        this.table = context.state().table();
+        this.merging = context.merging();
+        this.unreplicated = context.unreplicated();
+        this.partners = context.partners();
+        this.sending = context.sending();
+        this.exchange = exchange;
+    }
+
+    /** Returns whether this node is leaving, and so cannot be another's heir. */
+    boolean begun() {
+        return step != Step.STAYING;
+    }
+
+    /**
+     * Begins the handoff, or shortens the limit of the one under way. {@link Event.StateHandedOff} follows within the
+     * limit.
+     */
+    public void begin(long limit, long now, Outbox out) {
+        if (underWay()) {
+            limitNanos = Math.min(limitNanos - (now - begunAt), limit);
+            begunAt = now;
+            return;
+        }
+        begunAt = now;
+        progressAt = now;
+        limitNanos = limit;
+        unfit.clear();
+        tried.clear();
+        compare(now, out);
+        tickAgain(now, out);
+    }
+
+    /** See {@link Timer.StateHandoffTick}. */
+    public void onTick(long now, Outbox out) {
+        if (!underWay()) {
+            return;
+        }
+        // The driver times out a silent stream.
+        boolean streaming = step == Step.OFFERING || exchange.streaming();
+        if (now - begunAt >= limitNanos || (!streaming && now - progressAt >= PATIENCE_NANOS)) {
+            end(false, out);
+        } else if (heir != null && partners.live(heir.name()) == null) {
+            compare(now, out);
+        } else if (!streaming && now - comparedAt >= answerNanos) {
+            if (heir != null) {
+                answerNanos += TICK_NANOS;
+                overStream = !overStream;
+                tried.add(heir.name());
+            }
+            compare(now, out);
+        }
+        tickAgain(now, out);
+    }
+
+    private void tickAgain(long now, Outbox out) {
+        if (underWay()) {
+            out.schedule(Math.max(0, Math.min(TICK_NANOS, limitNanos - (now - begunAt))), new Timer.StateHandoffTick());
+        }
+    }
+
+    private boolean underWay() {
+        return step == Step.COMPARING || step == Step.OFFERING;
+    }
+
+    private void compare(long now, Outbox out) {
+        Member next = table.size() == 0 ? null : pickHeir();
+        if (next == null) {
+            // Members that all leave together have given each other what they could.
+            end(table.size() == 0 || (!unfit.isEmpty() && unreplicated.size() == 0), out);
+            return;
+        }
+        step = Step.COMPARING;
+        asked = true;
+        heir = overStream || next.claimed() == MemberState.SUSPECT ? partners.latestProcess(next, now) : next;
+        stream = 0;
+        comparedAt = now;
+        // This node ignores the packets of a process that it does not list.
+        exchange.inspect(heir, overStream || !heir.equals(next), this::onCompared, now, out);
+    }
+
+    private @Nullable Member pickHeir() {
+        tried.addAll(unfit);
+        Member untried = partners.pickExcept(tried);
+        if (untried != null) {
+            return untried;
+        }
+        tried.clear();
+        return partners.pickExcept(unfit);
+    }
+
+    private void onCompared(@Nullable List<Entry> missing, int count, long now, Outbox out) {
+        if (step != Step.COMPARING) {
+            return;
+        }
+        whole = missing != null || count > table.size() || now - progressAt >= PATIENCE_NANOS / 2;
+        lacking.clear();
+        lacking.addAll(missing == null ? unreplicated.entries() : missing);
+        if (missing == null && whole) {
+            table.entries().values().stream()
+                    .filter(entry -> !unreplicated.entries().contains(entry))
+                    .forEach(lacking::add);
+        }
+        if (whole || !lacking.isEmpty()) {
+            offer(out);
+        } else {
+            heir = null;
+        }
+    }
+
+    /** Offers the next chunk. An empty one asks for the receipt alone. */
+    private void offer(Outbox out) {
+        if (heir == null) {
+            return;
+        }
+        List<Entry> chunk = Chunks.first(lacking);
+        chunk.forEach(entry -> lacking.remove());
+        // A version that was replaced meanwhile is handed off as its successor.
+        List<Entry> latest = new ArrayList<>();
+        for (Entry entry : chunk) {
+            Entry kept = table.find(entry.id());
+            if (kept != null && merging.sound(kept, out)) {
+                latest.add(kept);
+            }
+        }
+        offered = latest;
+        step = Step.OFFERING;
+        stream = sending.request(heir.address(), new StateFrame.Offer(latest), out);
+    }
+
+    /** Takes the reply to an offer, if it is this handoff's. */
+    public void onReply(long answered, StateFrame.Chunk reply, long now, Outbox out) {
+        if (step != Step.OFFERING || answered != stream || heir == null) {
+            return;
+        }
+        // Members of earlier releases reply with a tombstone for each entry that they take for deleted.
+        if (reply.more() || !reply.entries().isEmpty()) {
+            unfit.add(heir.name());
+            compare(now, out);
+            return;
+        }
+        progressAt = now;
+        offered.forEach(unreplicated::remove);
+        if (!lacking.isEmpty()) {
+            offer(out);
+        } else if (whole) {
+            end(true, out);
+        } else {
+            compare(now, out);
+        }
+    }
+
+    /** Counts another member's fetch from this node as progress. */
+    void onFetched(long now) {
+        progressAt = now;
+    }
+
+    /** Lets the next tick try again if the offer's stream has failed. */
+    public void onFailed(long failed) {
+        if (step == Step.OFFERING && failed == stream) {
+            step = Step.COMPARING;
+        }
+    }
+
+    private void end(boolean complete, Outbox out) {
+        step = Step.OVER;
+        lacking.clear();
+        offered = List.of();
+        int writes = 0;
+        for (Entry entry : complete ? List.<Entry>of() : unreplicated.entries()) {
+            // The facts of a node that is alone concern nobody.
+            int kind = entry.id().kind();
+            writes += StateKind.isData(kind) || (asked && kind == StateKind.FACT) ? 1 : 0;
+        }
+        out.emit(new Event.StateHandedOff(complete || (!asked && writes == 0), writes));
+    }
+}

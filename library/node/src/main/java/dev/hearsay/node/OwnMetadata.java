@@ -1,0 +1,60 @@
+package dev.hearsay.node;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.wire.Tags;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Changes the tags and other metadata that this node announces. Any thread. */
+record OwnMetadata(FeatureContext context) {
+
+    CompletableFuture<Void> tags(Map<String, String> tags) {
+        return updateMeta(context.setup().meta(checkTags(tags)));
+    }
+
+    CompletableFuture<Void> changeTags(Map<String, String> set, Collection<String> remove) {
+        Map<String, String> added = new TreeMap<>(checkTags(requireNonNull(set, "set is null")));
+        List<String> removed = List.copyOf(requireNonNull(remove, "remove is null"));
+        CompletableFuture<Void> result = context.promises().make();
+        context.loop().command(() -> {
+            boolean changed = context.promises().attempt(result, (node, now, out) -> {
+                Map<String, String> tags = new TreeMap<>(Tags.decode(node.self().meta()));
+                removed.forEach(tags::remove);
+                tags.putAll(added);
+                node.updateMeta(context.setup().withProcess(context.setup().meta(tags), node), now, out);
+            });
+            if (changed) {
+                context.loop().publish();
+                context.promises().complete(result, null);
+            }
+        });
+        return result;
+    }
+
+    /** Replaces the node's metadata. */
+    CompletableFuture<Void> updateMeta(Bytes meta) {
+        CompletableFuture<Void> result = context.promises().make();
+        context.loop().command(() -> {
+            context.loop()
+                    .turn((node, now, out) -> node.updateMeta(context.setup().withProcess(meta, node), now, out));
+            context.loop().publish();
+            context.promises().complete(result, null);
+        });
+        return result;
+    }
+
+    /** Returns the tags, or throws an exception that says where a null is. */
+    private static Map<String, String> checkTags(Map<String, String> tags) {
+        requireNonNull(tags, "tags is null").forEach((key, value) -> {
+            requireNonNull(key, "a key in tags is null");
+            requireNonNull(value, () -> "the value of '" + key + "' in tags is null");
+        });
+        return tags;
+    }
+}

@@ -1,0 +1,555 @@
+package dev.hearsay.node.partition;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.core.Prng;
+import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.partition.HandoverOutbox.Question;
+import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
+import dev.hearsay.node.partition.HandoverOutbox.Timer;
+import dev.hearsay.node.partition.Inventory.Item;
+import dev.hearsay.node.partition.Slot.State;
+import dev.hearsay.node.partition.Transfers.Transfer;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state machine that makes a node hold exactly the partitions that it owns. {@link Slot} lists the states of a
+ * partition, and {@link Roster} those of a peer. The driver calls {@link #beforeInput} and {@link #afterInput} around
+ * each other input.
+ *
+ * <pre>
+ *   owner                      each peer
+ *    |--- inventory (survey) ---&gt;|   "reserved" if it is the owner, too; else its copy, if any
+ *    |--- take -----------------&gt;|   onRelease
+ *    |&lt;------------------ state -|
+ *   onAcquire
+ *    |&lt;------ inventory (offer) -|   repeated until the owner's copy replaces its own, which it then drops
+ * </pre>
+ *
+ * A change of the map cancels a survey. Of two owners that know each other, the later one is therefore refused, or finds
+ * the partition held. Whole maps need not agree, so one dispute does not stop other partitions from moving.
+ *
+ * <p>Some members cannot be asked: a silent one, or those that a starting node has not met. A partition still moves then
+ * if a peer is found working on it, because nobody else can be.
+ */
+final class PartitionHandover {
+    /** The pause after a setback doubles from the first time to the last. Guesses, like the other times. */
+    private static final long FIRST_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
+
+    private static final long LAST_RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** How often silent and unconfirmed peers are tried. An idle handover only looks at its clock, at {@link #PATIENCE_NANOS}. */
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** How long an obstacle lasts before it is reported. An application may need this from its join to its {@code build()}. */
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+    /** Once others have worked without a frozen member's states for this long, theirs count. */
+    private static final long OUTDATED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The node's monotonic clock, and the pool's time of day. */
+    record Time(long nanos, long poolMillis) {}
+
+    /**
+     * RUNNING becomes LEAVING with {@link #leave}. Both become STOPPED when nothing is left to give, when the time is up,
+     * or when the node stops or announces a restart.
+     */
+    private enum Phase {
+        RUNNING,
+        LEAVING,
+        STOPPED
+    }
+
+    private final String self;
+    private final int salt;
+    private final HandoverSettings settings;
+    private final HandoverOutbox out;
+    private final Roster roster;
+    private final Questions questions = new Questions();
+    private final Transfers transfers = new Transfers();
+
+    /** The partitions that this node owns or has a copy of. */
+    private final Map<Integer, Slot> slots = new TreeMap<>();
+
+    private final Map<Timer.Kind, Long> timers = new EnumMap<>(Timer.Kind.class);
+    private PartitionMap map;
+    private Phase phase = Phase.RUNNING;
+    private Arrival.Stage arrival = Arrival.Stage.HELD;
+    private @Nullable Survey survey;
+    private @Nullable Discard stoppedFor;
+    private Time now;
+    private long restartedAt;
+    private long retryNanos = FIRST_RETRY_NANOS;
+
+    PartitionHandover(String self, HandoverSettings settings, PartitionMap map, Time now, HandoverOutbox out) {
+        this.self = self;
+        this.salt = 1 + Math.floorMod(Prng.mix(self.hashCode()), 1000);
+        this.settings = settings;
+        this.map = map;
+        this.now = now;
+        this.out = out;
+        this.roster = new Roster(self, settings, map);
+    }
+
+    /** Sets the time. A timer is always running, so one that is long overdue shows that the process was frozen. */
+    void beforeInput(Time time) {
+        now = time;
+        long frozenFor = now.nanos - timers.getOrDefault(Timer.Kind.CHECK, now.nanos);
+        if (frozenFor > settings.failoverDelay().toNanos() + OUTDATED_NANOS) {
+            timers.remove(Timer.Kind.CHECK);
+            slots.values().forEach(slot -> slot.outdate(now.nanos));
+            restart();
+        }
+    }
+
+    /** Takes the steps that the input has made possible. */
+    void afterInput() {
+        if (survey != null && survey.advance(roster, questions, now.nanos)) {
+            conclude(survey);
+        }
+        if (phase == Phase.LEAVING && (slots.isEmpty() || (map.members().isEmpty() && !roster.mayGetHeir()))) {
+            stop(Discard.NO_HEIR);
+        }
+
+        questions.begin(question -> out.ask(question, new Inventory(map, self, question.items())));
+        transfers.begin(transfer -> out.take(transfer, new Inventory(map, self, List.of(transfer.copy.item()))));
+        if (phase == Phase.STOPPED && slots.isEmpty()) {
+            out.ended();
+        }
+    }
+
+    /** The members have changed, and perhaps the map. */
+    void follow(PartitionMap next, List<ClusterMember> members, Arrival.Stage stage) {
+        if (phase == Phase.STOPPED) {
+            return;
+        }
+        List<String> silent = roster.in(Roster.State.SILENT);
+        boolean changed = stage != arrival || next.version() != map.version() || timers.isEmpty();
+        roster.follow(next, members, now.nanos);
+        if (settings.amongService() && stage != arrival) {
+            // The catalog may lag, and does not show a member that has deregistered but still works.
+            members.forEach(member -> roster.add(member.name()));
+        }
+        map = next;
+        arrival = stage;
+        List<String> stillSilent = roster.in(Roster.State.SILENT);
+        stillSilent.stream().filter(member -> !silent.contains(member)).forEach(out::checkGone);
+        if (changed || !stillSilent.equals(silent)) {
+            restart();
+        }
+        reportAbsentOwners();
+    }
+
+    // ---- timers
+
+    private void wake(Timer.Kind kind, long at) {
+        Long due = timers.get(kind);
+        if (phase != Phase.STOPPED && (due == null || at - due < 0)) {
+            timers.put(kind, at);
+            out.schedule(new Timer(kind, at));
+        }
+    }
+
+    void onTimer(Timer timer) {
+        if (timers.remove(timer.kind(), timer.at())) {
+            switch (timer.kind()) {
+                case RETRY -> {
+                    retryNanos = Math.min(2 * retryNanos, LAST_RETRY_NANOS);
+                    attempt();
+                }
+                case CHECK -> check();
+                case LEAVE -> stop(Discard.LEAVE_TIMEOUT);
+            }
+        }
+    }
+
+    private void check() {
+        for (String member : roster.inSince(
+                Roster.State.SILENT, now.nanos - settings.failoverDelay().toNanos())) {
+            out.failedOver(member);
+            roster.endSilence(member, Roster.State.EXPIRED);
+            restart();
+        }
+        // A paused process may be killed later, so its machine is asked again.
+        List<String> silent = roster.in(Roster.State.SILENT);
+        silent.forEach(out::checkGone);
+        boolean greeted = greet();
+        reportAbsentOwners();
+        if (!transfers.sources().isEmpty()) {
+            report("states from " + transfers.sources() + " are still on their way, or in onRelease");
+        }
+        wake(
+                Timer.Kind.CHECK,
+                roster.nextExpiry(now.nanos + (greeted || !silent.isEmpty() ? CHECK_NANOS : PATIENCE_NANOS)));
+    }
+
+    /** Asks the peers that are not known to run the handover. Returns whether there are any. */
+    private boolean greet() {
+        List<String> unknown = roster.running().stream()
+                .filter(member -> !roster.is(member, Roster.State.PRESENT))
+                .toList();
+        unknown.forEach(member -> questions.add(Purpose.GREETING, member, List.of()));
+        return !unknown.isEmpty();
+    }
+
+    private void reportAbsentOwners() {
+        out.absentOwners(
+                roster.inSince(Roster.State.ABSENT, now.nanos - PATIENCE_NANOS).stream()
+                        .filter(roster::inMap)
+                        .toList(),
+                map);
+    }
+
+    void onGone(String member) {
+        if (phase != Phase.STOPPED && roster.is(member, Roster.State.SILENT)) {
+            roster.endSilence(member, Roster.State.GONE);
+            restart();
+        }
+    }
+
+    // ---- attempts
+
+    private boolean owns(int partition) {
+        return map.owns(self, partition);
+    }
+
+    private void cancel() {
+        survey = null;
+        questions.cancel();
+        transfers.cancel();
+        timers.remove(Timer.Kind.RETRY);
+        for (Slot slot : slots.values()) {
+            slot.cancel();
+            if (!owns(slot.partition) || phase != Phase.RUNNING) {
+                slot.transfers.clear();
+            }
+        }
+        slots.values().removeIf(slot -> !slot.hasCopy() && slot.transfers.isEmpty());
+    }
+
+    /** Begins anew, because answers from before this moment may be wrong. */
+    private void restart() {
+        cancel();
+        restartedAt = now.nanos;
+        retryNanos = FIRST_RETRY_NANOS;
+        wake(Timer.Kind.CHECK, roster.nextExpiry(now.nanos + CHECK_NANOS));
+        attempt();
+    }
+
+    private void retry(String obstacle) {
+        report(obstacle);
+        wake(Timer.Kind.RETRY, now.nanos + retryNanos);
+    }
+
+    private void report(String obstacle) {
+        if (now.nanos - restartedAt > PATIENCE_NANOS) {
+            out.stalled(obstacle);
+        }
+    }
+
+    /** Asks for the partitions that this node lacks, and offers those that it should not have. */
+    private void attempt() {
+        if (phase == Phase.RUNNING && arrival != Arrival.Stage.HELD) {
+            List<Slot> wanted = map.ownedBy(self).stream()
+                    .map(partition -> slots.computeIfAbsent(partition, Slot::new))
+                    .filter(slot -> slot.is(State.NONE) || slot.is(State.RELEASED))
+                    .toList();
+            if (!wanted.isEmpty() && survey == null) {
+                survey = new Survey(wanted, now.nanos);
+            } else if (!wanted.isEmpty()) {
+                wake(Timer.Kind.RETRY, now.nanos + retryNanos);
+            }
+        }
+        if (map.members().isEmpty() && !slots.isEmpty()) {
+            // The states wait for the next member that takes part.
+            slots.values().forEach(slot -> slot.release(out));
+            greet();
+            return;
+        }
+        Map<String, List<Item>> offers = new TreeMap<>();
+        for (Slot slot : slots.values()) {
+            if (!owns(slot.partition)) {
+                offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
+                        .add(slot.item());
+            }
+        }
+        offers.forEach((owner, items) -> questions.add(Purpose.OFFER, owner, items));
+    }
+
+    void onAnswer(Question question, Inventory theirs) {
+        String member = question.member();
+        roster.onAnswer(member);
+        Optional<String> unknown =
+                theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
+        if (theirs.keyspace() != Inventory.keyspace(map)) {
+            onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
+        } else if (unknown.isPresent()) {
+            onUnanswered(question, member + " sees " + unknown.get() + " running, and this node does not");
+        } else {
+            theirs.peers().forEach(roster::add);
+            theirs.silent().forEach(roster::add);
+            answered(question, theirs);
+        }
+    }
+
+    void onNoHandler(Question question) {
+        roster.onNoHandler(question.member(), now.nanos);
+        answered(question, new Inventory(map, question.member(), List.of()));
+    }
+
+    private void answered(Question question, Inventory theirs) {
+        boolean current = questions.end(question);
+        if (current && question.purpose() == Purpose.SURVEY) {
+            requireNonNull(survey).outOfReach.addAll(roster.outOfReach(theirs));
+            survey.onAnswer(question.member(), theirs.items());
+        } else if (current && question.purpose() == Purpose.OFFER) {
+            dropReplaced(theirs);
+            if (question.items().stream().anyMatch(item -> slots.containsKey(item.partition()))) {
+                retry(question.member()
+                        + " has not acquired its partitions: it must have onAcquire and reach all members");
+            }
+        }
+    }
+
+    void onUnanswered(Question question, String why) {
+        boolean current = questions.end(question);
+        if (current && question.purpose() == Purpose.SURVEY) {
+            requireNonNull(survey).onUnanswered(why);
+        } else if (current && question.purpose() == Purpose.OFFER) {
+            retry(why);
+        }
+    }
+
+    private void dropReplaced(Inventory owners) {
+        for (Item theirs : owners.items()) {
+            Slot slot = slots.get(theirs.partition());
+            if (slot == null || owns(slot.partition) || !theirs.active() || !theirs.reserved()) {
+                continue;
+            }
+            Item ours = slot.item();
+            if (owners.settlesConflicts()
+                    ? theirs.history().replaces(ours.history())
+                    : !ours.lineage().beats(theirs.lineage())) {
+                releaseOrDrop(slot, ours.given() ? null : Discard.CONFLICT);
+            }
+        }
+    }
+
+    private void releaseOrDrop(Slot slot, @Nullable Discard why) {
+        slot.release(out);
+        if (slot.is(State.RELEASED)) {
+            slot.drop(why, out);
+            slots.remove(slot.partition);
+        }
+    }
+
+    private void conclude(Survey over) {
+        survey = null;
+        boolean knowsAll = arrival == Arrival.Stage.ARRIVED
+                && roster.in(Roster.State.SILENT).isEmpty();
+        Map<String, List<Item>> yields = new TreeMap<>();
+        for (Slot slot : over.slots.values()) {
+            String obstacle = slot.answers.stream()
+                    .filter(copy -> copy.item().reserved())
+                    .map(copy -> otherMap(copy.member()))
+                    .findFirst()
+                    .orElse(over.failure);
+            if (obstacle == null && (slot.foundHolder() || (knowsAll && over.outOfReach.isEmpty()))) {
+                slot.take().forEach(transfers::add);
+                slot.yields()
+                        .forEach(copy -> yields.computeIfAbsent(copy.member(), member -> new ArrayList<>())
+                                .add(copy.item()));
+                slot.acquireIfComplete(now, salt, out);
+            } else {
+                slot.cancel();
+                // An arrival and the end of a silence restart the handover by themselves.
+                if (obstacle != null || knowsAll) {
+                    retry(
+                            obstacle != null
+                                    ? obstacle
+                                    : over.outOfReach + " may still hold partitions, and cannot be asked");
+                }
+            }
+        }
+        yields.forEach((member, items) -> questions.add(Purpose.YIELD, member, items));
+    }
+
+    private static String otherMap(String member) {
+        return member + " has another map: all members must have the same settings and see the same members";
+    }
+
+    void onTaken(Transfer transfer, byte[] state) {
+        transfer.bytes = state;
+        end(transfer).ifPresent(slot -> slot.acquireIfComplete(now, salt, out));
+    }
+
+    /** @param failure null if the member has refused */
+    void onNotTaken(Transfer transfer, @Nullable String failure) {
+        end(transfer).ifPresent(slot -> {
+            if (failure == null) {
+                slot.transfers.remove(transfer);
+            }
+            if (slot.is(State.TAKING)) {
+                slot.cancel();
+                retry(failure == null ? otherMap(transfer.copy.member()) : failure);
+            }
+        });
+    }
+
+    /** Returns the slot that still wants the transfer. */
+    private Optional<Slot> end(Transfer transfer) {
+        transfers.onEnd(transfer);
+        return Optional.ofNullable(slots.get(transfer.copy.item().partition()))
+                .filter(slot -> slot.transfers.contains(transfer));
+    }
+
+    void onReleased(int partition, byte[] state) {
+        Slot slot = requireNonNull(slots.get(partition));
+        slot.onReleased(state, out);
+        if (phase == Phase.STOPPED) {
+            releaseOrDrop(slot, stoppedFor);
+        } else if (owns(partition)) {
+            restartedAt = now.nanos;
+            wake(Timer.Kind.RETRY, now.nanos + FIRST_RETRY_NANOS);
+        }
+    }
+
+    // ---- what other members ask
+
+    Inventory onInventory(String from, Inventory asked) {
+        if (phase == Phase.STOPPED && slots.isEmpty()) {
+            return new Inventory(asked.keyspace(), asked.version(), List.of(), List.of(), self, List.of(), true);
+        }
+        if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
+            // This node could not tell later askers about an unknown one, so that one has to wait.
+            return new Inventory(
+                    map,
+                    self,
+                    asked.items().stream()
+                            .map(item -> Item.none(item.partition()).reserve())
+                            .toList());
+        }
+        List<String> silent = roster.in(Roster.State.SILENT);
+        roster.onAsked(from, now.nanos);
+        reportAbsentOwners();
+        if (phase != Phase.STOPPED && !roster.in(Roster.State.SILENT).equals(silent)) {
+            restart();
+        }
+        List<Item> items = new ArrayList<>();
+        for (Item theirs : asked.items()) {
+            int partition = theirs.partition();
+            Slot slot = slots.get(partition);
+            if (slot != null && roster.isRunning(from)) {
+                compare(slot, theirs);
+            }
+            Item ours = slot == null ? Item.none(partition) : slot.item();
+            // A release without a failover delay does not wait by itself, but it respects a reservation.
+            if (owns(partition)
+                    || (asked.sender().isEmpty() && !silent.contains(from) && roster.silentMemberOwned(partition))) {
+                items.add(ours.reserve());
+            } else if (slot != null) {
+                items.add(ours);
+            }
+        }
+        List<String> peers = roster.running().stream()
+                .filter(peer -> asked.version() != map.version() || !roster.inMap(peer))
+                .toList();
+        return new Inventory(asked.keyspace(), map.version(), items, peers, self, silent, true);
+    }
+
+    private void compare(Slot slot, Item theirs) {
+        if (!owns(slot.partition)) {
+            if (theirs.active() && theirs.lineage().beats(slot.item().lineage())) {
+                slot.release(out);
+            }
+        } else if (slot.is(State.ACTIVE)) {
+            slot.meet(theirs, settings.onConflict() != null, out);
+        } else if (theirs.active()) {
+            // The last survey may have missed this holder.
+            wake(Timer.Kind.RETRY, now.nanos + retryNanos);
+        }
+    }
+
+    /** Returns false to refuse a take. Otherwise {@link HandoverOutbox#give} answers it. */
+    boolean onTake(long request, String from, Inventory wanted) {
+        Slot slot =
+                wanted.keyspace() == Inventory.keyspace(map) && wanted.items().size() == 1
+                        ? slots.get(wanted.items().get(0).partition())
+                        : null;
+        return slot != null
+                && !owns(slot.partition)
+                && slot.give(request, from, wanted.items().get(0), out);
+    }
+
+    PartitionMap map() {
+        return map;
+    }
+
+    boolean holds(int partition) {
+        return slots.containsKey(partition) && slots.get(partition).is(State.ACTIVE);
+    }
+
+    /** Returns a better member to ask for a partition that this node does not hold. */
+    Optional<String> likelyHolder(int partition) {
+        Slot slot = slots.get(partition);
+        return slot != null && owns(partition)
+                ? slot.answers.stream()
+                        .filter(copy -> copy.item().active())
+                        .map(Slot.Copy::member)
+                        .findFirst()
+                : map.ownersOf(partition).stream().findFirst();
+    }
+
+    // ---- the end
+
+    /** Returns whether it has begun to leave, or has stopped. */
+    boolean ending() {
+        return phase != Phase.RUNNING;
+    }
+
+    /** Acquires nothing more, and stops when others have this node's partitions or when the time is up. */
+    void leave(long nanos) {
+        if (phase == Phase.RUNNING) {
+            phase = Phase.LEAVING;
+            restart();
+        }
+        wake(Timer.Kind.LEAVE, now.nanos + nanos);
+    }
+
+    /** Ends all work at once. The states wait until they are taken. */
+    void releaseAll() {
+        slots.values().forEach(slot -> slot.release(out));
+    }
+
+    /** Releases everything, and hands nothing over. The reason is null if a successor has the states. */
+    void stop(@Nullable Discard why) {
+        if (phase != Phase.STOPPED) {
+            phase = Phase.STOPPED;
+            stoppedFor = why;
+            cancel();
+            timers.clear();
+            List.copyOf(slots.values()).forEach(slot -> releaseOrDrop(slot, why));
+        }
+    }
+
+    /** Takes over the states of an earlier handover on this node, and stops that. Returns false if they do not fit. */
+    boolean succeed(PartitionHandover earlier) {
+        boolean fits = Inventory.keyspace(earlier.map) == Inventory.keyspace(map);
+        earlier.leave(0);
+        earlier.releaseAll();
+        if (fits) {
+            earlier.slots.forEach((partition, slot) -> slots.put(partition, slot.inherit()));
+        }
+        earlier.stop(fits ? null : Discard.STOPPED);
+        return fits;
+    }
+}
