@@ -4,7 +4,7 @@ import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Function;
 
-/** The conditions of docs/guarantees.md under which a promise is not owed. A checker has no other way to skip a check. */
+/** The conditions of docs/how-it-is-tested.md under which a promise is not owed. A checker has no other way to skip a check. */
 public enum Excuse {
     /** The promise is owed. */
     NONE,

@@ -65,7 +65,7 @@ class CoverageTest {
 
     @Test
     void theManualExplainsEachExcuse() throws IOException {
-        String page = Files.readString(Path.of("../../docs/guarantees.md"));
+        String page = Files.readString(Path.of("../../docs/how-it-is-tested.md"));
         for (Excuse excuse : Excuse.values()) {
             assertTrue(excuse == Excuse.NONE || page.contains("\n| " + excuse.text() + " | "), excuse::text);
         }
