@@ -21,8 +21,7 @@ final class Router implements Message.Receiver, Timer.Handler {
 
     @Override
     public void onPing(Address from, Message.Ping ping, long now, Outbox out) {
-        node.reconnects.onPing(from, ping, out);
-        node.responder.onPing(from, ping, out);
+        node.responder.onPing(from, ping, node.reconnects.verdictOnPinger(from, ping), out);
     }
 
     @Override

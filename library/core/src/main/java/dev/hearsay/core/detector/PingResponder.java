@@ -13,6 +13,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.Membership;
 import dev.hearsay.core.membership.NodeContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class PingResponder {
     /** Most pings in flight on behalf of others. A further request is dropped, and its sender sees silence. A guess. */
     static final int MAX_RELAYS = 1024;
+
+    /** How long an ack with a verdict may be in spite of the budget: less than one with a coordinate. */
+    private static final int MAX_VERDICT_BYTES = 128;
 
     private final NodeContext node;
     private final Membership membership;
@@ -69,8 +73,8 @@ public final class PingResponder {
                 && !ping.target().equals(membership.self().name());
     }
 
-    /** Answers a ping. */
-    public void onPing(Address from, Message.Ping ping, Outbox out) {
+    /** Answers a ping. A verdict on the pinger, which it should refute, takes the place of the coordinate. */
+    public void onPing(Address from, Message.Ping ping, Message.@Nullable Suspect verdict, Outbox out) {
         if (isMisdirected(ping)) {
             counters.count(Counter.PINGS_MISDIRECTED);
             return;
@@ -80,6 +84,9 @@ public final class PingResponder {
                 Counter.PINGS_RECEIVED, ping.source().equals(membership.self().name()) ? 0 : 1);
         Address pinger = orElse(ping.sourceAddress(), from);
         Message.Ack ack = payloads.ack(ping);
+        if (verdict != null && answerWithVerdict(pinger, ack, verdict, out)) {
+            return;
+        }
         int bytes = gossip.bytes(ack);
         if (bytes <= answers.left()) {
             answer(pinger, ack, answers.left(), out);
@@ -88,6 +95,13 @@ public final class PingResponder {
         } else {
             answer(pinger, new Message.Ack(ping.sequence(), null), answers.left(), out);
         }
+    }
+
+    private boolean answerWithVerdict(Address pinger, Message.Ack ack, Message.Suspect verdict, Outbox out) {
+        Message both = new Message.Compound(List.of(verdict, new Message.Ack(ack.sequence(), null)));
+        int bytes = gossip.bytes(both);
+        boolean fits = bytes <= answers.left() || (answers.whole() && bytes <= MAX_VERDICT_BYTES);
+        return fits && answer(pinger, both, bytes, out);
     }
 
     /**

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out within seconds that a failed member answers again, as after a split.
@@ -130,17 +131,18 @@ public final class Reconnects {
         return name != null;
     }
 
-    /** Tells a pinger that it is listed as failed, so that it refutes. A compact ping names only an address. */
-    public void onPing(Address from, Message.Ping ping, Outbox out) {
+    /** Returns what tells a pinger that it is listed as failed, or null. A compact ping names only an address. */
+    public Message.@Nullable Suspect verdictOnPinger(Address from, Message.Ping ping) {
         if (told >= MAX_PINGS || !isNeeded() || !ping.target().equals(node.name())) {
-            return;
+            return null;
         }
         Address pinger = ping.sourceAddress() == null ? from : ping.sourceAddress();
         for (Member member : sample()) {
             if (member.address().equals(pinger)) {
                 told++;
-                out.send(pinger, new Message.Suspect(member.name(), member.incarnation(), node.name()));
+                return new Message.Suspect(member.name(), member.incarnation(), node.name());
             }
         }
+        return null;
     }
 }
