@@ -80,4 +80,10 @@ class ScoresTest {
         assertEquals(0, script.explain("a").score());
         assertEquals(List.of("a"), script.run("mesh tx"));
     }
+
+    @Test
+    void aRestartedNeighborIsNotPunishedForAnEarlierBackoff() {
+        run("join tx", "connect a on tx", "a: prune tx 10", "disconnect a", "connect a on tx", "a: graft tx");
+        assertTrue(script.explain("a").score() >= 0, "an honest peer is punished");
+    }
 }

@@ -38,6 +38,10 @@ final class PartitionStates {
     private final Map<Set<Beginning>, Long> releases = new HashMap<>();
 
     private long lastRelease;
+
+    /** The numbers of the last release, and of the merges that include it. */
+    private final Set<Long> withLastRelease = new HashSet<>();
+
     private boolean forked;
     private Excuse excuse = Excuse.NONE;
 
@@ -56,9 +60,9 @@ final class PartitionStates {
         return forked;
     }
 
-    /** Returns whether a state is that of the last release or, among rivals, the latest of its own line or a new merge. */
+    /** Returns whether a state includes the last release, or is, among rivals, the latest of its own line or a new merge. */
     boolean isLatest(Set<Beginning> content, long number) {
-        return number == lastRelease
+        return withLastRelease.contains(number)
                 || (contested()
                         && number > 0
                         && (number > lastRelease || releases.getOrDefault(content, number) == number));
@@ -68,6 +72,14 @@ final class PartitionStates {
         holders.remove(by);
         releases.put(content, number);
         lastRelease = number;
+        withLastRelease.clear();
+        withLastRelease.add(number);
+    }
+
+    void merged(long part, long whole) {
+        if (withLastRelease.contains(part)) {
+            withLastRelease.add(whole);
+        }
     }
 
     /** Returns the beginnings of the state that the process holds. */

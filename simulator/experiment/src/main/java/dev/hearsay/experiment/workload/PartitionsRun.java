@@ -271,6 +271,10 @@ final class PartitionsRun implements WorkloadRun {
         Stream.of(ours, theirs)
                 .forEach(state ->
                         both.addAll(states.get((int) ByteBuffer.wrap(state).getLong())));
+        long merged = states.size();
+        Stream.of(ours, theirs)
+                .forEach(state -> histories.forEach(
+                        each -> each.merged(ByteBuffer.wrap(state).getLong(), merged)));
         return newState(both);
     }
 
