@@ -16,7 +16,9 @@ fail() {
 
 # Sets java, and which one that is, as it says itself in a file: version, as 17, and release, the build; empty if it does not.
 find_java() {
-    if [ -n "${JAVA_HOME:-}" ]; then
+    if [ -x "${_hs_jar%/*}/runtime/bin/java" ]; then
+        _hs_java=${_hs_jar%/*}/runtime/bin/java
+    elif [ -n "${JAVA_HOME:-}" ]; then
         _hs_java=$JAVA_HOME/bin/java
         [ -x "$_hs_java" ] || fail "JAVA_HOME is $JAVA_HOME, but there is no $_hs_java"
     else
