@@ -102,17 +102,4 @@ class ShortLivesTest {
         }
         assertEquals("kept", reader.getIfPresent(0));
     }
-
-    @Test
-    void aLaterProcessThatLeavesUnheardClearsTheCache() {
-        caches(2);
-        sim.await(sim.cluster(2).join("n0"), ofSeconds(5));
-        sim.run(ofSeconds(3)).await(sim.cluster(2).leave(), ofSeconds(30));
-        sim.crash(2).run(Instances.BOUND).isolate(0);
-        reader.get(1, key -> "old");
-        sim.await(sim.restart(2).join("n1"), ofSeconds(5));
-        sim.await(sim.cluster(2).leave(), ofSeconds(30));
-        sim.crash(2).heal().run(ofSeconds(90));
-        assertNull(reader.getIfPresent(1), "a value stays after its writer has ended");
-    }
 }

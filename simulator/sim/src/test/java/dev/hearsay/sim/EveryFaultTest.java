@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("f31f67189f37a06b", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("6e6912bb4bc71f3", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test

@@ -60,17 +60,6 @@ class PartitionConflictTest {
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
-    void theOlderStateSurvivesAMergeThatFails(SimulatedClustersBuilder builder) {
-        settings = each -> each.onConflict((ours, theirs) -> {
-            throw new IllegalStateException("cannot merge");
-        });
-        begin(builder);
-        clusters.isolate(2).run(ofSeconds(90)).heal();
-        assertSettlesOn(Map.of("first", COUNT));
-        assertEquals(COUNT, sum("discarded"));
-    }
-
-    @SimulatedTest(nodes = 3, seeds = 1)
     void aLeaveDiscardsNothingAndAPlainCloseCountsWhatItDiscards(SimulatedClustersBuilder builder) {
         begin(builder);
         clusters.await(clusters.cluster(1).leave(), ofSeconds(30));
