@@ -83,7 +83,7 @@ class ScoresTest {
 
     @Test
     void aRestartedNeighborIsNotPunishedForAnEarlierBackoff() {
-        run("join tx", "connect a on tx", "a: prune tx 10", "disconnect a", "connect a on tx", "a: graft tx");
-        assertTrue(script.explain("a").score() >= 0, "an honest peer is punished");
+        run("join tx", "connect a on tx", "a: prune tx 10", "disconnect a", "connect a on tx");
+        assertTrue(script.run("a: graft tx").contains("GRAFTED a: it asked"), "an honest peer is punished");
     }
 }
