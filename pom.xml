@@ -100,21 +100,21 @@
     <!-- The versions that several modules share: first what the code uses, then what builds it. A library that one module uses is declared there. -->
     <awaitility.version>4.4.0</awaitility.version>
     <d3.version>6.6.0</d3.version>
-    <gson.version>2.13.2</gson.version>
+    <gson.version>2.15.0</gson.version>
     <h2.version>2.4.240</h2.version>
-    <jackson.version>2.20.1</jackson.version>
+    <jackson.version>2.23.0</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
     <junit.version>5.13.4</junit.version>
-    <logback.version>1.5.18</logback.version>
-    <micrometer.version>1.15.0</micrometer.version>
-    <msgpack.version>0.9.10</msgpack.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <logback.version>1.5.34</logback.version>
+    <micrometer.version>1.15.12</micrometer.version>
+    <msgpack.version>0.9.12</msgpack.version>
+    <netty.version>4.2.21.Final</netty.version>
     <picocli.version>4.7.7</picocli.version>
     <re2j.version>1.8</re2j.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <snakeyaml.version>2.5</snakeyaml.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <snakeyaml.version>2.7</snakeyaml.version>
     <spring.version>6.2.19</spring.version>
     <spring-boot.version>3.5.16</spring-boot.version>
     <spring-boot.newer.version>4.2.0</spring-boot.newer.version>
@@ -128,18 +128,18 @@
 
     <flatten-maven-plugin.version>1.8.0</flatten-maven-plugin.version>
     <exec-maven-plugin.version>3.5.0</exec-maven-plugin.version>
-    <maven-assembly-plugin.version>3.7.1</maven-assembly-plugin.version>
+    <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
     <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
     <maven-compiler-plugin.version>3.14.1</maven-compiler-plugin.version>
-    <maven-dependency-plugin.version>3.9.0</maven-dependency-plugin.version>
+    <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>
     <maven-deploy-plugin.version>3.1.4</maven-deploy-plugin.version>
     <maven-enforcer-plugin.version>3.6.2</maven-enforcer-plugin.version>
     <maven-gpg-plugin.version>3.2.8</maven-gpg-plugin.version>
     <maven-install-plugin.version>3.1.4</maven-install-plugin.version>
-    <maven-jar-plugin.version>3.4.2</maven-jar-plugin.version>
+    <maven-jar-plugin.version>3.5.1</maven-jar-plugin.version>
     <maven-javadoc-plugin.version>3.12.0</maven-javadoc-plugin.version>
-    <maven-resources-plugin.version>3.3.1</maven-resources-plugin.version>
-    <maven-shade-plugin.version>3.6.1</maven-shade-plugin.version>
+    <maven-resources-plugin.version>3.5.0</maven-resources-plugin.version>
+    <maven-shade-plugin.version>3.6.2</maven-shade-plugin.version>
     <maven-site-plugin.version>3.21.0</maven-site-plugin.version>
     <maven-source-plugin.version>3.4.0</maven-source-plugin.version>
     <maven-surefire-plugin.version>3.5.4</maven-surefire-plugin.version>

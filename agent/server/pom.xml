@@ -74,7 +74,7 @@
     <dependency>
       <groupId>org.jmdns</groupId>
       <artifactId>jmdns</artifactId>
-      <version>3.6.2</version>
+      <version>3.6.5</version>
     </dependency>
     <dependency>
       <groupId>org.msgpack</groupId>

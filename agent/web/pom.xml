@@ -14,7 +14,7 @@
   <description>The pages: dashboard, lab and manual.</description>
 
   <properties>
-    <commonmark.version>0.27.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
   </properties>
 
   <dependencies>
