@@ -3,6 +3,7 @@ package dev.hearsay.api;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.core.state.StateConfig;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,11 +18,12 @@ import java.util.function.BiConsumer;
  *
  * <p>Any thread may call any method, also inside a listener; none blocks. Reads return what this member has received so
  * far. For reads that must fit together, and for reads of bytes, take a {@link #snapshot()}. A write completes when
- * this member has it, and, with a state store, has saved it. It fails with
+ * this member has it, and, with a state store, has saved it. While this member writes faster than it may send, it
+ * completes later, which slows a caller that waits. It fails with
  *
  * <ul>
  *   <li>{@link IllegalArgumentException} if a name, a key or a value is too long; the message has the limit
- *   <li>{@link dev.hearsay.core.state.StateOverrun} if this member writes faster than it may send: retry later
+ *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers write on without waiting: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
@@ -90,6 +92,28 @@ public interface State {
 
         /** Sets the value of a key for this time, after which it is gone on all members; zero for good. */
         CompletableFuture<Void> put(String key, V value, Duration timeToLive);
+
+        /** Sets the values of many keys for good; see {@link #putAll(Map, Duration)}. */
+        default CompletableFuture<Void> putAll(Map<String, ? extends V> values) {
+            return putAll(values, Duration.ZERO);
+        }
+
+        /**
+         * Sets the values of many keys, as fast as this member may send them. The calling thread encodes them all, and
+         * may then change the map. If a key or a value is too long, nothing is written.
+         *
+         * <p>It is not atomic. The keys are written in the map's order, and other writes may come in between, so wait
+         * for it before writing one of its keys again. If it fails otherwise or is cancelled, the keys written so far stay.
+         *
+         * @param timeToLive of each value, from when it is written; zero for good
+         */
+        default CompletableFuture<Void> putAll(Map<String, ? extends V> values, Duration timeToLive) {
+            CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
+            for (Map.Entry<String, V> each : new LinkedHashMap<String, V>(values).entrySet()) {
+                all = all.thenCompose(done -> put(each.getKey(), each.getValue(), timeToLive));
+            }
+            return all;
+        }
 
         /** Removes a key. Completes with whether it was there. */
         CompletableFuture<Boolean> remove(String key);

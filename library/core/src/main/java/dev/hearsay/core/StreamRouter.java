@@ -26,7 +26,7 @@ final class StreamRouter {
         } else if (node.userMessages.owns(stream)) {
             node.userMessages.onStreamFailed(stream, failure, detail, out);
         } else if (node.state.owns(stream)) {
-            node.state.onStreamFailed(stream, failure, out);
+            node.state.onStreamFailed(stream, failure, now, out);
         } else {
             node.antiEntropy.onFailed(stream, failure, detail, out);
         }

@@ -25,6 +25,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -206,7 +207,7 @@ class SharedStateOverSocketsTest {
     }
 
     @Test
-    void who_writes_faster_than_it_may_send_is_told_when_to_try_again() throws Exception {
+    void a_writer_that_does_not_wait_is_told_when_to_try_again() throws Exception {
         StateConfig tight = StateConfig.DEFAULTS.with(c -> {
             c.bytesPerSecond = 1024;
             c.maxBacklogBytes = 4096;
@@ -214,13 +215,16 @@ class SharedStateOverSocketsTest {
         Cluster fast = nodes.start(Nodes.builder("fast").state(tight));
         Nodes.join(fast, nodes.start("other"));
         Nodes.awaitAlive(List.of(fast), 2);
-        // Any round makes room for a few more writes, so it is not certain which one is refused.
-        AtomicLong key = new AtomicLong();
-        ExecutionException refused = assertThrows(ExecutionException.class, () -> {
-            while (key.incrementAndGet() <= 200) {
-                get(fast.state().map("m", Codec.TEXT).put("key" + key, "x".repeat(100)));
-            }
-        });
+        List<CompletableFuture<Void>> puts = IntStream.range(0, 200)
+                .mapToObj(i -> fast.state().map("m", Codec.TEXT).put("key" + i, "x".repeat(1000)))
+                .toList();
+        // Any round makes room for more, so it is not certain which one is refused.
+        Await.until("one is refused", () -> puts.stream().anyMatch(CompletableFuture::isCompletedExceptionally));
+        int key = puts.stream()
+                .map(CompletableFuture::isCompletedExceptionally)
+                .toList()
+                .indexOf(true);
+        ExecutionException refused = assertThrows(ExecutionException.class, () -> get(puts.get(key)));
         StateOverrun overrun = (StateOverrun) refused.getCause();
         assertTrue(overrun.retryAfterMillis() > 0);
         assertNull(fast.state().map("m", Codec.TEXT).get("key" + key), "and nothing has been changed");

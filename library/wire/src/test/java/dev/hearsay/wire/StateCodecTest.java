@@ -137,6 +137,9 @@ class StateCodecTest {
     @Test
     void an_offer_is_entries() throws WireException {
         golden("08" + "01" + FULL_HEX, new StateFrame.Offer(List.of(FULL)));
+        golden(
+                "08" + "01" + FULL_HEX + "01" + "01" + "0000000000000007",
+                new StateFrame.Relayed(List.of(FULL), List.of(7L)));
     }
 
     @Test
@@ -187,6 +190,10 @@ class StateCodecTest {
         int step = Math.max(1, packet.length / 400);
         for (int length = HEAD.length() / 2; length < packet.length; length += step) {
             int cut = length;
+            if (frame instanceof StateFrame.Relayed batch
+                    && cut == packets.encode(new Message.State(new StateFrame.Offer(batch.entries())), false).length) {
+                continue; // Without its route, a batch is an offer.
+            }
             WireException refused = assertThrows(WireException.class, () -> packets.decode(packet, 0, cut));
             assertEquals(DropReason.TRUNCATED, refused.reason(), "of " + frame + " the first " + cut + " bytes");
         }

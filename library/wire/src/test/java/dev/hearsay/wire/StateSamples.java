@@ -63,7 +63,10 @@ final class StateSamples {
     }
 
     private static Arbitrary<StateFrame> offers() {
-        return Combinators.combine(lists(), flags()).as(StateFrame.Offer::new);
+        return Arbitraries.oneOf(
+                Combinators.combine(lists(), flags()).as(StateFrame.Offer::new),
+                Combinators.combine(lists(), Arbitraries.longs().list().ofMaxSize(4))
+                        .as(StateFrame.Relayed::new));
     }
 
     /** Unrelated entries, or entries of one collection whose keys and stamps begin alike. */

@@ -51,6 +51,8 @@ public final class FrameHash {
                     .number(chunk.total())
                     .settled(chunk.settled())
                     .hash;
+        } else if (frame instanceof StateFrame.Relayed relayed) {
+            return new FrameHash(12).entries(relayed.entries()).hashes(relayed.route()).hash;
         }
         return new FrameHash(11).entries(((StateFrame.Offer) frame).entries()).hash;
     }

@@ -53,6 +53,8 @@ class StateTraceTest {
                 new StateFrame.Chunk(List.of(), true, 1, SETTLED),
                 new StateFrame.Chunk(List.of(), false, 1, SETTLED),
                 new StateFrame.Chunk(List.of(ENTRY), false, 1, SETTLED),
+                new StateFrame.Relayed(List.of(ENTRY), List.of()),
+                new StateFrame.Relayed(List.of(ENTRY), List.of(1L)),
                 new StateFrame.Offer(List.of()),
                 new StateFrame.Offer(List.of(ENTRY)));
     }

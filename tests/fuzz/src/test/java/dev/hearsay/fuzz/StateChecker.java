@@ -122,6 +122,8 @@ final class StateChecker {
             return news.entries().stream().map(StateFrame.Pushed::entry).toList();
         } else if (frame instanceof StateFrame.Chunk chunk) {
             return chunk.entries();
+        } else if (frame instanceof StateFrame.Relayed batch) {
+            return batch.entries();
         }
         return frame instanceof StateFrame.Offer offer ? offer.entries() : List.of();
     }

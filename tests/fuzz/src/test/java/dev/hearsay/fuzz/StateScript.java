@@ -59,7 +59,8 @@ final class StateScript {
                 yield new StateFrame.FetchAll(after == null ? null : after.id());
             }
             case 9, 10 -> new StateFrame.Chunk(entries(), input.choice(2) == 0, number(), settled());
-            default -> new StateFrame.Offer(entries());
+            default ->
+                input.choice(2) == 0 ? new StateFrame.Offer(entries()) : new StateFrame.Relayed(entries(), hashes());
         };
     }
 

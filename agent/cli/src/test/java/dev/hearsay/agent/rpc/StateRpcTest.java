@@ -19,7 +19,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -273,10 +272,16 @@ class StateRpcTest {
         try (InsideAgent slow = InsideAgent.start("s", Map.of(Setting.STATE_RATE, "1024"))) {
             slow.join(agent, 2);
             String[] said = {""};
-            Map<String, Integer> puts = new LinkedHashMap<>();
+
             Await.until("a write to be refused", BOUND, () -> {
+                // Another writer fills the backlog. The client's write changes nothing, and so is never held.
+                for (int i = 0; i < 200; i++) {
+                    var unused =
+                            slow.cluster().state().map("other", Codec.BYTES).put("k" + i, new byte[65_000]);
+                }
+
                 try (RpcClient client = slow.connect()) {
-                    client.state().put("m", "k" + puts.merge("", 1, Integer::sum), new byte[65_000], Duration.ZERO);
+                    client.state().remove("empty", new byte[1]);
                 } catch (RpcException e) {
                     said[0] = String.valueOf(e.getMessage());
                 }

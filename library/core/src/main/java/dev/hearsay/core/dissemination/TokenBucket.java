@@ -41,6 +41,11 @@ public final class TokenBucket {
         return open(now) ? 0 : (long) (-saved * NANOS_PER_SECOND / perSecond) + 1;
     }
 
+    /** Returns whether that amount can be spent without a debt. */
+    public boolean covers(long amount, long now) {
+        return open(now) && saved >= amount;
+    }
+
     /** Returns whether the bucket is at least half full. */
     public boolean halfFull(long now) {
         return open(now) && 2 * saved >= perSecond;

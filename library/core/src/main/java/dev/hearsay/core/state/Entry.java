@@ -4,37 +4,112 @@ import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Fnv;
 import dev.hearsay.core.Prng;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One version of an entry, as its writer made it. It is never changed in transit, only replaced by a greater version.
  * All shared types are decomposed into such entries (join decomposition: Enes et al. 2019), so a delta is any set of
  * them, and merging is {@link #supersedes}.
  *
- * @param id which entry this is a version of
- * @param stamp the version: a time of the writer's {@link HybridClock}. A tombstone for one particular version keeps
- *     that version's stamp
- * @param deleted whether this is a tombstone, which beats the version that it deletes and loses to any later one
- * @param time when this was written: the stamp, or for a tombstone the time of the deletion
- * @param writer the replica that wrote this
- * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
- * @param value empty in a tombstone
- * @param extra up to three numbers: {@link #origin}, {@link #issued}, and one less than the {@link #floor}.
- *     Usually empty. Fields of later releases may follow, which this one keeps without understanding them
- * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
+ * <p>A node holds up to millions of these, so the layout is compact: the value has no wrapper, and the fields that most
+ * entries leave at their defaults are a shared object.
  */
-public record Entry(
-        EntryId id,
-        long stamp,
-        boolean deleted,
-        long time,
-        long writer,
-        long expires,
-        Bytes value,
-        Bytes extra,
-        long hash) {
-
-    /** An estimate of the memory that an entry takes beside its name, key, value and extra. */
+public final class Entry {
+    /** The heap that a plain entry takes beside its name, key, value and extra, with its place in all indexes. */
     public static final int OVERHEAD_BYTES = 200;
+
+    private record Details(boolean deleted, long timeAfterStamp, long expires, Bytes extra) {
+        static final Details PLAIN = new Details(false, 0, 0, Bytes.EMPTY);
+    }
+
+    private static final byte[] NO_VALUE = {};
+
+    private final EntryId id;
+    private final long stamp;
+    private final long writer;
+    private final byte[] value;
+    private final Details details;
+    private final long hash;
+
+    /**
+     * Creates a version without checking it.
+     *
+     * @param id which entry this is a version of
+     * @param stamp the version: a time of the writer's {@link HybridClock}. A tombstone for one particular version keeps
+     *     that version's stamp
+     * @param deleted whether this is a tombstone, which beats the version that it deletes and loses to any later one
+     * @param time when this was written: the stamp, or for a tombstone the time of the deletion
+     * @param writer the replica that wrote this
+     * @param expires when it starts to count as deleted, in milliseconds since 1970; 0 for never
+     * @param value empty in a tombstone
+     * @param extra up to three numbers: {@link #origin}, {@link #issued}, and one less than the {@link #floor}.
+     *     Usually empty. Fields of later releases may follow, which this one keeps without understanding them
+     * @param hash of everything above, computed by the writer. It serves as a checksum, and names the version in messages
+     */
+    public Entry(
+            EntryId id,
+            long stamp,
+            boolean deleted,
+            long time,
+            long writer,
+            long expires,
+            Bytes value,
+            Bytes extra,
+            long hash) {
+        boolean plain = !deleted && time == stamp && expires == 0 && extra.length() == 0;
+        this.id = id;
+        this.stamp = stamp;
+        this.writer = writer;
+        this.value = value.length() == 0 ? NO_VALUE : value.toArray();
+        this.details = plain ? Details.PLAIN : new Details(deleted, time - stamp, expires, extra);
+        this.hash = hash;
+    }
+
+    private Entry(EntryId id, Entry version) {
+        this.id = id;
+        this.stamp = version.stamp;
+        this.writer = version.writer;
+        this.value = version.value;
+        this.details = version.details;
+        this.hash = version.hash;
+    }
+
+    public EntryId id() {
+        return id;
+    }
+
+    public long stamp() {
+        return stamp;
+    }
+
+    public boolean deleted() {
+        return details.deleted;
+    }
+
+    public long time() {
+        return stamp + details.timeAfterStamp;
+    }
+
+    public long writer() {
+        return writer;
+    }
+
+    public long expires() {
+        return details.expires;
+    }
+
+    public Bytes value() {
+        return Bytes.adopt(value);
+    }
+
+    public Bytes extra() {
+        return details.extra;
+    }
+
+    public long hash() {
+        return hash;
+    }
 
     /** Returns a version with a value, and computes its hash. */
     public static Entry of(EntryId id, long stamp, long writer, long expires, Bytes value) {
@@ -92,9 +167,9 @@ public record Entry(
     }
 
     private long extraField(int at, long otherwise) {
-        return extra.length() < at + Long.BYTES
+        return extra().length() < at + Long.BYTES
                 ? otherwise
-                : ByteBuffer.wrap(extra.toArray()).getLong(at);
+                : ByteBuffer.wrap(extra().toArray()).getLong(at);
     }
 
     private Entry withExtra(long... fields) {
@@ -103,13 +178,13 @@ public record Entry(
             buffer.putLong(field);
         }
         Bytes added = Bytes.adopt(buffer.array());
-        long sealed = hash(id, stamp, deleted, time, writer, expires, value, added);
-        return new Entry(id, stamp, deleted, time, writer, expires, value, added, sealed);
+        long sealed = hash(id, stamp, deleted(), time(), writer, expires(), value(), added);
+        return new Entry(id, stamp, deleted(), time(), writer, expires(), value(), added, sealed);
     }
 
     /** Returns an equal entry that uses the id object of an earlier version, so that a node keeps each key once. */
     Entry sharingId(Entry earlier) {
-        return new Entry(earlier.id, stamp, deleted, time, writer, expires, value, extra, hash);
+        return new Entry(earlier.id, this);
     }
 
     private static Entry sealed(
@@ -120,7 +195,7 @@ public record Entry(
 
     /** Verifies the hash. It always detects a change within one byte, and misses any other with a chance of 2^-64. */
     public boolean intact() {
-        return hash == hash(id, stamp, deleted, time, writer, expires, value, extra);
+        return hash == hash(id, stamp, deleted(), time(), writer, expires(), value(), extra());
     }
 
     /**
@@ -136,11 +211,11 @@ public record Entry(
         if (stamp != other.stamp) {
             return stamp > other.stamp;
         }
-        if (deleted != other.deleted) {
-            return deleted;
+        if (deleted() != other.deleted()) {
+            return deleted();
         }
-        if (time != other.time) {
-            return time > other.time;
+        if (time() != other.time()) {
+            return time() > other.time();
         }
         if (writer != other.writer) {
             return Long.compareUnsigned(writer, other.writer) > 0;
@@ -161,7 +236,7 @@ public record Entry(
 
     /** Returns whether this is neither deleted nor expired at that time, in milliseconds since 1970. */
     public boolean holds(long wallMillis) {
-        return !deleted && (expires == 0 || wallMillis < expires);
+        return !deleted() && (expires() == 0 || wallMillis < expires());
     }
 
     /**
@@ -169,17 +244,40 @@ public record Entry(
      * {@link #floor}, or a clock that was days behind would have its tombstones dropped at once.
      */
     public long endStamp() {
-        if (deleted) {
-            return Math.max(time, floor());
+        if (deleted()) {
+            return Math.max(time(), floor());
         }
-        return expires == 0 || expires > HybridClock.MAX_MILLIS
+        return expires() == 0 || expires() > HybridClock.MAX_MILLIS
                 ? Long.MAX_VALUE
-                : Math.max(height(), HybridClock.at(expires));
+                : Math.max(height(), HybridClock.at(expires()));
     }
 
     /** Returns the memory that this entry takes, in bytes. */
     public int bytes() {
-        return OVERHEAD_BYTES + id.collection().length() + id.key().length() + value.length() + extra.length();
+        return OVERHEAD_BYTES + id.collection().length() + id.key().length() + value.length + extra().length();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Entry that
+                && hash == that.hash
+                && stamp == that.stamp
+                && writer == that.writer
+                && id.equals(that.id)
+                && details.equals(that.details)
+                && Arrays.equals(value, that.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(hash);
+    }
+
+    @Override
+    public String toString() {
+        return "Entry[id=" + id + ", stamp=" + stamp + ", deleted=" + deleted() + ", time=" + time() + ", writer="
+                + writer + ", expires=" + expires() + ", value=" + value() + ", extra=" + extra() + ", hash=" + hash
+                + "]";
     }
 
     private static long hash(

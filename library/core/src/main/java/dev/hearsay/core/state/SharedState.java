@@ -32,7 +32,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
-import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One node's shared state. It applies the application's writes, and routes messages and timers to the components. */
@@ -216,8 +215,9 @@ public final class SharedState {
     }
 
     private void put(List<Entry> entries, long now, Outbox out) {
-        for (Entry entry : entries) {
-            Entry before = table.find(entry.id());
+        for (Entry written : entries) {
+            Entry before = table.find(written.id());
+            Entry entry = before == null ? written : written.sharingId(before);
             unreplicated.remove(before);
             unreplicated.add(entry);
             merging.put(entry, out);
@@ -363,6 +363,7 @@ public final class SharedState {
     /** Handles the reply on a stream that this node has opened. */
     public void onReply(long stream, StateFrame frame, long now, Outbox out) {
         offers.onEnded(stream, frame instanceof StateFrame.Chunk answer && !answer.more(), out);
+        spreading.onStreamEnded(stream, frame instanceof StateFrame.Chunk, now, out);
         requested.onEnded(stream);
         if (frame instanceof StateFrame.Chunk chunk) {
             exchange.onChunk(stream, chunk, now, out);
@@ -371,12 +372,13 @@ public final class SharedState {
             exchange.onCells(stream, cells, now, out);
         } else {
             counters.count(Counter.STREAMS_UNEXPECTED);
-            onStreamFailed(stream, StreamFailure.MALFORMED, out);
+            onStreamFailed(stream, StreamFailure.MALFORMED, now, out);
         }
     }
 
     /** Handles a stream that has ended without a reply. */
-    public void onStreamFailed(long stream, StreamFailure failure, Outbox out) {
+    public void onStreamFailed(long stream, StreamFailure failure, long now, Outbox out) {
+        spreading.onStreamEnded(stream, false, now, out);
         offers.onEnded(stream, false, out);
         requested.onEnded(stream);
         exchange.onFailed(stream, failure, out);
@@ -409,11 +411,8 @@ public final class SharedState {
         return table.entries();
     }
 
-    /**
-     * Returns the entry of each {@linkplain Event.StateChanged#slot slot} at this moment. It costs no copy, never
-     * changes, and any thread may read it.
-     */
-    public IntFunction<Entry> slots() {
+    /** Returns all entries at this moment, without a copy. The map never changes, and any thread may read it. */
+    public NavigableMap<EntryId, Entry> snapshot() {
         return table.snapshot();
     }
 
@@ -460,6 +459,11 @@ public final class SharedState {
     /** Returns the sum of all hashes. Two different states have the same sum with a chance of 2^-64. */
     public long sum() {
         return table.sum();
+    }
+
+    /** Returns the bytes of this node's own writes that wait to be sent. */
+    public long backlog() {
+        return spreading.backlog();
     }
 
     /** Returns the current metrics. */

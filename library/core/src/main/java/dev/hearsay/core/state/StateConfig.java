@@ -28,6 +28,7 @@ import java.time.Duration;
  * @param maxValueBytes longest value of an entry, at most {@value #MOST_VALUE_BYTES}, default 65,536. What does not fit
  *     into a packet is announced, and fetched over a stream
  * @param maxBacklogBytes how many bytes of this node's own writes may wait to be pushed; then a write is refused.
+ *     Beyond an eighth of it, writes complete later.
  *     Default 4 MiB: half a second at {@code bytesPerSecond}
  * @param graceNanos how long a tombstone is kept beyond {@link dev.hearsay.core.Config#reapFailedAfterNanos()}, and at
  *     least when the state is nearly full; default 1 h. An expired entry gives up its value after this time

@@ -136,4 +136,11 @@ public sealed interface StateFrame {
             this(entries, false);
         }
     }
+
+    /**
+     * A batch of a bulk load, over a stream. It is answered like an {@link Offer}, and earlier releases read it as one.
+     *
+     * @param route the members that are to get it after the receiver, each as the hash of its name
+     */
+    record Relayed(List<Entry> entries, List<Long> route) implements StateFrame {}
 }

@@ -33,14 +33,6 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     /** One round of spreading, by default. */
     private static final long PAUSE_MILLIS = 10;
 
-    /** How often a batch waits for a backlog that is half full. Then it goes ahead, or busy writers could stall an import for ever. */
-    private static final int MAX_PAUSES = 100;
-
-    private static final Write.Restore NOTHING = new Write.Restore(List.of(), false);
-
-    /** The outcome of a batch, and the bytes that wait to be sent after it. */
-    private record Written(int entries, long backlogBytes) {}
-
     private final FeatureContext context;
     private final NodeSharedState state;
     private final AtomicBoolean importing;
@@ -161,36 +153,18 @@ final class NodeBackup implements StateBackup, StateImport.Target {
 
     @Override
     public CompletableFuture<Integer> write(Write.Restore batch) {
-        return writeWhenAdmitted(batch)
-                .thenCompose(
-                        written -> drain(written.backlogBytes(), MAX_PAUSES).thenApply(drained -> written.entries()));
-    }
-
-    /** Waits until half of the backlog is free, so that the application's own writes are admitted. */
-    private CompletableFuture<Void> drain(long backlogBytes, int pauses) {
-        if (pauses == 0 || backlogBytes <= config().maxBacklogBytes() / 2) {
-            return CompletableFuture.completedFuture(null);
-        }
-        return pause(PAUSE_MILLIS)
-                .thenCompose(over -> writeWhenAdmitted(NOTHING))
-                .thenCompose(now -> drain(now.backlogBytes(), pauses - 1));
-    }
-
-    private CompletableFuture<Written> writeWhenAdmitted(Write.Restore batch) {
-        return state.write(() -> batch, NodeBackup::written).exceptionallyCompose(failure -> {
+        return state.writer().write(() -> batch, NodeBackup::written).exceptionallyCompose(failure -> {
             Throwable cause = Promises.cause(failure);
             if (!(cause instanceof StateOverrun || cause instanceof StoreOverrun)) {
                 return CompletableFuture.failedFuture(cause);
             }
             long millis = cause instanceof StateOverrun overrun ? overrun.retryAfterMillis() : 0;
-            return pause(Math.max(PAUSE_MILLIS, millis)).thenCompose(over -> writeWhenAdmitted(batch));
+            return pause(Math.max(PAUSE_MILLIS, millis)).thenCompose(over -> write(batch));
         });
     }
 
-    private static Written written(List<Entry> entries, SharedState core, long now) {
-        return new Written(
-                (int) entries.stream().filter(entry -> !entry.deleted()).count(),
-                core.vitals().backlog());
+    private static Integer written(List<Entry> entries, SharedState core, long now) {
+        return (int) entries.stream().filter(entry -> !entry.deleted()).count();
     }
 
     private CompletableFuture<Void> pause(long millis) {

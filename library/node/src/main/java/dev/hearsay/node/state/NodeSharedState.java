@@ -13,7 +13,6 @@ import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateView;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -31,7 +30,6 @@ import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.StateDelivery.Told;
-import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -67,6 +65,8 @@ public final class NodeSharedState implements State, Feature {
     private final StateConfig config;
     private final Supplier<Map<String, String>> nodeStats;
     private final StateBackup backup;
+    private final WritePace pace;
+    private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
     private final List<Watched> watches = new CopyOnWriteArrayList<>();
     private final AtomicLong listenerDropped = new AtomicLong();
@@ -125,6 +125,8 @@ public final class NodeSharedState implements State, Feature {
         this.nodeStats = nodeStats;
         this.clock = new PoolClock(context.loop());
         this.store = store;
+        this.pace = new WritePace(config.maxBacklogBytes());
+        this.writer = new StateWriter(context, store, pace);
         this.backup = new NodeBackup(context, this);
         this.stateLog = new StateLog(context.name(), config, context.loop().conditions());
     }
@@ -281,6 +283,8 @@ public final class NodeSharedState implements State, Feature {
     /** Closes the store, and completes when everything is saved. */
     @Override
     public CompletableFuture<Void> stop() {
+        // These writes have taken place, and must not fail with the node.
+        pace.release(0);
         return store == null ? CompletableFuture.completedFuture(null) : store.close();
     }
 
@@ -296,7 +300,7 @@ public final class NodeSharedState implements State, Feature {
         stateLog.endTurn();
         if (changed) {
             changed = false;
-            entries.publish(core.slots());
+            entries.publish(core.snapshot());
             delays.publish();
             stateLog.onSize(core.vitals());
         }
@@ -305,6 +309,9 @@ public final class NodeSharedState implements State, Feature {
                 watch.queue().offerNews(said);
             }
             said.clear();
+        }
+        if (begun) {
+            pace.release(core.backlog());
         }
     }
 
@@ -337,13 +344,13 @@ public final class NodeSharedState implements State, Feature {
     public CompletableFuture<Void> fact(String key, byte[] value) {
         requireNonNull(key, "key is null");
         Bytes content = Bytes.of(requireNonNull(value, "value is null"));
-        return write(() -> new Write.Fact(factKey(key), content), NodeSharedState::nothing);
+        return writer.write(() -> new Write.Fact(factKey(key), content), StateWriter::nothing);
     }
 
     @Override
     public CompletableFuture<Void> removeFact(String key) {
         requireNonNull(key, "key is null");
-        return write(() -> new Write.Fact(factKey(key), null), NodeSharedState::nothing);
+        return writer.write(() -> new Write.Fact(factKey(key), null), StateWriter::nothing);
     }
 
     private static Bytes factKey(String key) {
@@ -387,6 +394,12 @@ public final class NodeSharedState implements State, Feature {
     /** Returns all entries as of the end of the last turn. */
     NavigableMap<EntryId, Entry> published() {
         return entries.published();
+    }
+
+    /** Returns the published value under an id; null if there is none. It reads the clock only for a value that expires. */
+    @Nullable Bytes value(EntryId id) {
+        Entry entry = published().get(id);
+        return entry != null && entry.holds(entry.expires() == 0 ? 0 : poolMillis()) ? entry.value() : null;
     }
 
     /** Returns the published values at this moment. */
@@ -497,49 +510,8 @@ public final class NodeSharedState implements State, Feature {
         return figures;
     }
 
-    /**
-     * Computes what a write's caller gets.
-     *
-     * @param <T> the result
-     */
-    @FunctionalInterface
-    interface Result<T> {
-        /** Returns the result, given the entries that were written. */
-        @Nullable T of(List<Entry> entries, SharedState state, long now);
-    }
-
-    static @Nullable Void nothing(List<Entry> entries, SharedState state, long now) {
-        return null;
-    }
-
-    /** Returns whether the write has changed anything. */
-    static Boolean any(List<Entry> entries, SharedState state, long now) {
-        return !entries.isEmpty();
-    }
-
-    /**
-     * Posts a write to the loop.
-     *
-     * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
-     */
-    <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
-        CompletableFuture<T> promise = context.promises().make();
-        Write made;
-        try {
-            made = write.get();
-        } catch (IllegalArgumentException e) {
-            context.promises().fail(promise, e);
-            return promise;
-        }
-        PendingWrite<T> pending = new PendingWrite<>(made, result, promise);
-        turn(promise, pending, () -> {
-            if (store == null) {
-                pending.complete(null);
-            } else {
-                store.whenKept(pending::complete);
-            }
-        });
-        return promise;
+    StateWriter writer() {
+        return writer;
     }
 
     /**
@@ -552,42 +524,5 @@ public final class NodeSharedState implements State, Feature {
                 then.run();
             }
         });
-    }
-
-    /**
-     * One write and its result.
-     *
-     * @param <T> what its caller gets
-     */
-    private final class PendingWrite<T> implements NodeLoop.Input {
-        private final Write write;
-        private final Result<T> result;
-        private final CompletableFuture<T> promise;
-        private @Nullable T value;
-
-        PendingWrite(Write write, Result<T> result, CompletableFuture<T> promise) {
-            this.write = write;
-            this.result = result;
-            this.promise = promise;
-        }
-
-        @Override
-        public void apply(Node node, long now, Outbox out) {
-            SharedState state = node.state();
-            if (store != null) {
-                store.admit();
-            }
-            List<Entry> written = state.write(write, now, out);
-            value = result.of(written, state, now);
-        }
-
-        /** Completes the caller's future, after the store has saved the write or failed to. */
-        void complete(@Nullable IOException failure) {
-            if (failure != null) {
-                context.promises().fail(promise, failure);
-            } else {
-                context.promises().complete(promise, value);
-            }
-        }
     }
 }

@@ -3,21 +3,12 @@ package dev.hearsay.node.state;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.core.state.SortedView;
 import java.util.Collections;
 import java.util.NavigableMap;
-import java.util.function.IntFunction;
-import org.pcollections.TreePMap;
 
-/**
- * The node's entries as an immutable map that any thread may read. A sorted tree has the slot of each id, and the node's own table has the
- * entry of each slot. Each version of both shares nearly all of its memory with the one before, so a snapshot costs nothing. Most changes
- * replace an entry, and leave the tree as it is.
- */
+/** The node's entries and the sizes of their collections, as an immutable version that any thread may read. */
 public final class PublishedEntries {
     /** On the loop: with the changes of this turn. */
-    private TreePMap<EntryId, Integer> sorted = TreePMap.empty();
-
     private CollectionSizes sizes = CollectionSizes.NONE;
 
     private record Version(NavigableMap<EntryId, Entry> entries, CollectionSizes sizes) {}
@@ -31,22 +22,15 @@ public final class PublishedEntries {
      */
     public void apply(Event.StateChanged change, NavigableMap<EntryId, Entry> entries) {
         sizes = sizes.after(change, entries);
-        Entry before = change.before();
-        Entry after = change.after();
-        if (before == null && after != null) {
-            sorted = sorted.plus(after.id(), change.slot());
-        } else if (before != null && after == null) {
-            sorted = sorted.minus(before.id());
-        }
     }
 
     /**
      * On the loop: lets others see what has changed.
      *
-     * @param slots the entries after all changes that were applied
+     * @param snapshot the entries after all changes that were applied
      */
-    public void publish(IntFunction<Entry> slots) {
-        published = new Version(new SortedView<>(sorted, slots::apply), sizes);
+    public void publish(NavigableMap<EntryId, Entry> snapshot) {
+        published = new Version(snapshot, sizes);
     }
 
     /** Returns all entries, as of the end of the last turn. */

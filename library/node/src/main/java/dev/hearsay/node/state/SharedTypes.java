@@ -10,13 +10,16 @@ import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,11 +44,15 @@ final class SharedTypes {
         }
 
         @Override
+        @SuppressWarnings("unchecked") // The values of Codec.TEXT are strings.
         public @Nullable V get(String key) {
-            return state.view()
-                    .mapValue(name, requireNonNull(key, "key is null"))
-                    .map(codec::decode)
-                    .orElse(null);
+            requireNonNull(key, "key is null");
+            Bytes value = state.value(EntryId.first(StateKind.MAP, name, KeyText.bytes(key)));
+            if (value == null) {
+                return null;
+            }
+            // Other codecs may change their array, and so need a copy.
+            return Codec.TEXT.equals(codec) ? (V) value.text() : codec.decode(value.toArray());
         }
 
         @Override
@@ -80,15 +87,31 @@ final class SharedTypes {
             requireNonNull(key, "key is null");
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return state.write(
-                    () -> new Write.MapPut(KeyText.name(name), KeyText.bytes(key), content, millis(timeToLive)),
-                    NodeSharedState::nothing);
+            return state.writer().write(() -> mapPut(key, content, timeToLive), StateWriter::nothing);
+        }
+
+        @Override
+        public CompletableFuture<Void> putAll(Map<String, ? extends V> values, Duration timeToLive) {
+            requireNonNull(values, "values is null");
+            requireNonNull(timeToLive, "timeToLive is null");
+            Map<String, Bytes> contents = new LinkedHashMap<>();
+            values.forEach(
+                    (key, value) -> contents.put(requireNonNull(key, "key is null"), encode(codec, "value", value)));
+            return state.writer()
+                    .putAll(() -> contents.entrySet().stream()
+                            .map(each -> mapPut(each.getKey(), each.getValue(), timeToLive))
+                            .toList());
+        }
+
+        private Write.MapPut mapPut(String key, Bytes content, Duration timeToLive) {
+            return new Write.MapPut(KeyText.name(name), KeyText.bytes(key), content, millis(timeToLive));
         }
 
         @Override
         public CompletableFuture<Boolean> remove(String key) {
             requireNonNull(key, "key is null");
-            return state.write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), NodeSharedState::any);
+            return state.writer()
+                    .write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), StateWriter::any);
         }
     }
 
@@ -123,14 +146,16 @@ final class SharedTypes {
         public CompletableFuture<Void> add(E element, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "element", element);
-            return state.write(
-                    () -> new Write.SetAdd(KeyText.name(name), content, millis(timeToLive)), NodeSharedState::nothing);
+            return state.writer()
+                    .write(
+                            () -> new Write.SetAdd(KeyText.name(name), content, millis(timeToLive)),
+                            StateWriter::nothing);
         }
 
         @Override
         public CompletableFuture<Boolean> remove(E element) {
             Bytes content = encode(codec, "element", element);
-            return state.write(() -> new Write.SetRemove(KeyText.name(name), content), NodeSharedState::any);
+            return state.writer().write(() -> new Write.SetRemove(KeyText.name(name), content), StateWriter::any);
         }
     }
 
@@ -152,9 +177,10 @@ final class SharedTypes {
         @Override
         public CompletableFuture<Long> add(long amount, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
-            return state.write(
-                    () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
-                    (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
+            return state.writer()
+                    .write(
+                            () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
+                            (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
         }
     }
 
@@ -179,14 +205,15 @@ final class SharedTypes {
         public CompletableFuture<Void> set(V value, Duration timeToLive) {
             requireNonNull(timeToLive, "timeToLive is null");
             Bytes content = encode(codec, "value", value);
-            return state.write(
-                    () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)),
-                    NodeSharedState::nothing);
+            return state.writer()
+                    .write(
+                            () -> new Write.RegisterSet(KeyText.name(name), content, millis(timeToLive)),
+                            StateWriter::nothing);
         }
 
         @Override
         public CompletableFuture<Void> clear() {
-            return state.write(() -> new Write.RegisterClear(KeyText.name(name)), NodeSharedState::nothing);
+            return state.writer().write(() -> new Write.RegisterClear(KeyText.name(name)), StateWriter::nothing);
         }
     }
 

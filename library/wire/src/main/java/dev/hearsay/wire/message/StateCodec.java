@@ -32,6 +32,9 @@ public final class StateCodec {
     static final int PACKED_CHUNK = CHUNK + 16;
     static final int PACKED_OFFER = OFFER + 16;
 
+    /** After the entries of an offer: a route follows. */
+    private static final int ROUTED = 1;
+
     private static final int DELETED = 1;
     private static final int OWNED = 1 << 1;
     private static final int TIMED = 1 << 2;
@@ -104,6 +107,11 @@ public final class StateCodec {
             out.varint(chunk.total());
             settled(chunk.settled(), out);
             entries(chunk.entries(), chunk.packed(), out);
+        } else if (frame instanceof StateFrame.Relayed relayed) {
+            out.octet(OFFER);
+            entries(relayed.entries(), false, out);
+            out.octet(ROUTED);
+            hashes(relayed.route(), out);
         } else {
             StateFrame.Offer offer = (StateFrame.Offer) frame;
             out.octet(offer.packed() ? PACKED_OFFER : OFFER);
@@ -258,6 +266,8 @@ public final class StateCodec {
             return 2 + (after == null ? 0 : size(after) + Long.BYTES);
         } else if (frame instanceof StateFrame.Chunk chunk) {
             return 2 + varint(chunk.total()) + SETTLED + sizeOfEntries(chunk.entries(), chunk.packed());
+        } else if (frame instanceof StateFrame.Relayed relayed) {
+            return 2 + sizeOfEntries(relayed.entries(), false) + sizeOfHashes(relayed.route());
         }
         StateFrame.Offer offer = (StateFrame.Offer) frame;
         return 1 + sizeOfEntries(offer.entries(), offer.packed());
@@ -341,7 +351,12 @@ public final class StateCodec {
                 StateFrame.Settled settled = settled(in);
                 yield new StateFrame.Chunk(entries(in, packed), more, total, settled, packed);
             }
-            case OFFER -> new StateFrame.Offer(entries(in, false));
+            case OFFER -> {
+                List<Entry> entries = entries(in, false);
+                yield in.appended() == ROUTED
+                        ? new StateFrame.Relayed(entries, hashes(in))
+                        : new StateFrame.Offer(entries);
+            }
             case PACKED_OFFER -> new StateFrame.Offer(entries(in, true), true);
             default -> null;
         };

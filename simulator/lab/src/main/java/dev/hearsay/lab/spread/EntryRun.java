@@ -124,7 +124,7 @@ public final class EntryRun extends SpreadRun {
                 state.onRequest(on.stream(), on.frame(), now, out);
             }
         } else if (what instanceof StreamLimit limit) {
-            state.onStreamFailed(limit.stream(), StreamFailure.TIMEOUT, out);
+            state.onStreamFailed(limit.stream(), StreamFailure.TIMEOUT, now, out);
         } else if (what instanceof Timer.StateRound round) {
             state.onRound(round, now, out);
         } else {

@@ -10,6 +10,7 @@ import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.Site.Answer;
 import dev.hearsay.agent.http.server.HttpLimits;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.QuarantinedEntry;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.Bytes;
@@ -115,8 +116,10 @@ class StateRefusalsTest {
                 Site site = site(one)) {
             one.join("127.0.0.1:" + two.self().address().getPort()).join().orThrow();
             Answer answer = put(site, "/v1/state/maps/m/k", "v");
-            for (int i = 0; i < 1000 && answer.status() == 200; i++) {
-                answer = put(site, "/v1/state/maps/m/k" + i, "v".repeat(1000));
+            for (int i = 0; i < 20 && answer.status() == 200; i++) {
+                // Another writer fills the backlog. This one waits for its answers, and would only be slowed.
+                var unused = one.state().map("m", Codec.TEXT).put("k" + i, "v".repeat(1000));
+                answer = put(site, "/v1/state/maps/m/k", "v");
             }
             refused(answer, 429, "state_overrun", "");
             assertTrue(Integer.parseInt(answer.header("Retry-After")) >= 1, answer.header("Retry-After"));

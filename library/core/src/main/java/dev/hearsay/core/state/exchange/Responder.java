@@ -90,7 +90,10 @@ public final class Responder {
             handoff.onFetched(now);
             reply(stream, chunk, more, false, now, out);
         } else if (frame instanceof StateFrame.Offer offer) {
-            onOffer(stream, offer, now, out);
+            onOffer(stream, offer.entries(), StateFrame.Pushed.OLD - 1, now, out);
+        } else if (frame instanceof StateFrame.Relayed batch) {
+            onOffer(stream, batch.entries(), StateFrame.Pushed.OLD, now, out);
+            context.spreading().passOn(batch, now, out);
         } else if (frame instanceof StateFrame.MoreCells more) {
             context.sending()
                     .reply(stream, cells(more.number(), Math.min(more.count(), StateTable.MAX_CELLS), now), out);
@@ -99,10 +102,10 @@ public final class Responder {
         }
     }
 
-    private void onOffer(long stream, StateFrame.Offer offer, long now, Outbox out) {
+    private void onOffer(long stream, List<Entry> entries, int hops, long now, Outbox out) {
         int refusals = context.merging().refusals();
-        for (Entry entry : offer.entries()) {
-            context.receiver().receive(entry, StateFrame.Pushed.OLD - 1, now, out);
+        for (Entry entry : entries) {
+            context.receiver().receive(entry, hops, now, out);
         }
         reply(stream, List.of(), handoff.begun() || context.merging().refusals() != refusals, false, now, out);
     }

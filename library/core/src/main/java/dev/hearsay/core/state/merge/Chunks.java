@@ -8,17 +8,22 @@ import java.util.List;
 /** Splits entries into chunks for a stream. */
 public final class Chunks {
     /** Approximate size of a chunk. It bounds the memory that one reply takes on each side. */
-    static final int BYTES = 512 << 10;
+    public static final int BYTES = 512 << 10;
 
     private Chunks() {}
 
     /** Returns as many leading entries as fit into a chunk, but at least one if there are any. */
     public static List<Entry> first(Iterable<Entry> entries) {
+        return first(entries, BYTES);
+    }
+
+    /** Returns the first chunk for another size than the usual one. */
+    public static List<Entry> first(Iterable<Entry> entries, long mostBytes) {
         List<Entry> chunk = new ArrayList<>();
         long bytes = 0;
         for (Entry entry : entries) {
             bytes += entry.bytes();
-            if (bytes > BYTES && !chunk.isEmpty()) {
+            if (bytes > mostBytes && !chunk.isEmpty()) {
                 return chunk;
             }
             chunk.add(entry);

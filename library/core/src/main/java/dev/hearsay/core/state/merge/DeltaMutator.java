@@ -6,6 +6,7 @@ import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.HybridClock;
 import dev.hearsay.core.state.PnCount;
 import dev.hearsay.core.state.RestorePlan;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
@@ -113,7 +114,19 @@ public final class DeltaMutator {
 
     /** Returns a new version written by this node, after checking its size and time to live. */
     Entry value(EntryId id, Bytes value, long ttlMillis) {
-        int most = context.config().maxValueBytes();
+        checkValue(value, ttlMillis, context.config());
+        long from = id.kind() == StateKind.FACT ? latestMillis() : wallMillis;
+        return version(id, ttlMillis == 0 ? 0 : from + ttlMillis, value);
+    }
+
+    /** Throws {@link IllegalArgumentException} if a put is above a limit, as writing it would. Any thread. */
+    public static void check(Write.MapPut put, StateConfig config) {
+        id(StateKind.MAP, put.map(), put.key(), 0);
+        checkValue(put.value(), put.ttlMillis(), config);
+    }
+
+    private static void checkValue(Bytes value, long ttlMillis, StateConfig config) {
+        int most = config.maxValueBytes();
         if (value.length() > most) {
             throw new IllegalArgumentException("value has " + value.length() + " bytes: must be at most " + most
                     + " (maxValueBytes of the shared state)");
@@ -122,8 +135,6 @@ public final class DeltaMutator {
             throw new IllegalArgumentException(
                     "time to live of " + ttlMillis + " ms: must be 0, for none, to " + MAX_TTL_MILLIS);
         }
-        long from = id.kind() == StateKind.FACT ? latestMillis() : wallMillis;
-        return version(id, ttlMillis == 0 ? 0 : from + ttlMillis, value);
     }
 
     private Entry version(EntryId id, long expires, Bytes value) {

@@ -82,11 +82,15 @@ public final class Sending {
         }
     }
 
-    /** Sends a request over a new stream, and returns the stream's number. */
+    /** Sends a request over a new stream, and returns the stream's number. A relayed batch is charged as news. */
     public long request(Address to, StateFrame frame, Outbox out) {
         long stream = STREAMS | ++lastStream;
         StreamMessage.StateExchange request = new StreamMessage.StateExchange(frame);
-        payStream((int) sizes.of(request));
+        if (frame instanceof StateFrame.Relayed) {
+            pay(sizes.of(request));
+        } else {
+            payStream((int) sizes.of(request));
+        }
         out.open(stream, to, request);
         return stream;
     }

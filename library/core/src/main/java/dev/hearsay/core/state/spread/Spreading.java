@@ -13,6 +13,7 @@ import dev.hearsay.core.state.Hashes;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.HotQueue.HotEntry;
@@ -26,6 +27,8 @@ import java.util.List;
  *
  * <p>Nothing is sent while there is no news. The first round comes a moment after the news, and further rounds after
  * longer pauses. While news keeps coming, each round carries all that has arrived since the last.
+ *
+ * <p>In a small pool, the {@link Relay} takes over writes that come too fast for packets.
  */
 public final class Spreading {
     /** Packets to each member in a round. What does not fit has to wait for the next. */
@@ -58,6 +61,7 @@ public final class Spreading {
     private final Counters counters;
     private final long replica;
     private final long firstDelay;
+    private final Relay relay;
     private final HotQueue hot = new HotQueue();
 
     /**
@@ -96,6 +100,7 @@ public final class Spreading {
         this.sending = sending;
         this.requested = requested;
         this.firstDelay = firstDelay;
+        this.relay = new Relay(context, partners, sending);
     }
 
     /**
@@ -104,7 +109,7 @@ public final class Spreading {
      * @throws StateOverrun if the backlog exceeds {@code maxBacklogBytes}
      */
     public void admit(long now) {
-        long backlog = hot.backlog();
+        long backlog = backlog();
         if (backlog > config.maxBacklogBytes()) {
             counters.count(Counter.STATE_OVERRUNS);
             long millis = Math.max(1, sending.budget().untilOpen(now) / 1_000_000);
@@ -115,9 +120,9 @@ public final class Spreading {
         }
     }
 
-    /** Returns the bytes of this node's own entries that have not had their first round. */
+    /** Returns the bytes of this node's own entries that wait for their first round or their batch. */
     public long backlog() {
-        return hot.backlog();
+        return hot.backlog() + relay.backlog();
     }
 
     /** Returns how many entries are being spread. */
@@ -125,14 +130,14 @@ public final class Spreading {
         return hot.size() + receipts.size();
     }
 
-    /** Returns how many entries have come or gone by mail so far. */
+    /** Returns how many entries have come or gone by mail so far. Relayed ones count too, and a large one as several. */
     public long mailed() {
-        return recentMail.count();
+        return recentMail.count() + relay.carriedBytes() / Entry.OVERHEAD_BYTES;
     }
 
     /** Returns whether this version is being spread, so that an exchange need not send it. */
     public boolean tells(Entry entry) {
-        return hot.holds(entry);
+        return hot.holds(entry) || relay.holds(entry);
     }
 
     /** Starts to spread an entry that is new here, unless its hops mark it as old. */
@@ -142,6 +147,13 @@ public final class Spreading {
         }
         boolean quiet = size() == 0 && now - lastRound > config.roundNanos();
         boolean own = hops == 0 && entry.writer() == replica;
+        if (own
+                && mails()
+                && StateKind.isData(entry.id().kind())
+                && relay.offer(entry, HotQueue.MAX_ENTRIES - hot.size(), now)) {
+            schedule(now, config.roundNanos(), out);
+            return;
+        }
         recent = quiet ? 1 : recent + 1;
         long delay = firstDelay;
         if (quiet && own && mails() && firstDelay > 0 && firstDelay < config.roundNanos()) {
@@ -158,6 +170,25 @@ public final class Spreading {
             counters.count(Counter.STATE_HOT_DROPPED);
         }
         schedule(now, delay, out);
+    }
+
+    /** Sends a batch that this node has merged to the next member on its route. */
+    public void passOn(StateFrame.Relayed batch, long now, Outbox out) {
+        relay.passOn(batch);
+        resumeRelay(now, out);
+    }
+
+    /** Notes that a stream of this node was answered or has failed. */
+    public void onStreamEnded(long stream, boolean answered, long now, Outbox out) {
+        relay.onEnded(stream, answered);
+        resumeRelay(now, out);
+    }
+
+    private void resumeRelay(long now, Outbox out) {
+        relay.send(now, out);
+        if (!relay.isIdle()) {
+            schedule(now, config.roundNanos(), out);
+        }
     }
 
     /** Sends a member the entries that it has asked for or lacks, as far as the byte budgets allow. */
@@ -194,6 +225,7 @@ public final class Spreading {
         }
         waiting = false;
         requested.askAgain(now, out);
+        relay.send(now, out);
         if (size() > 0) {
             if (!receipts.isEmpty()) {
                 dropReplaced();
@@ -201,7 +233,7 @@ public final class Spreading {
             }
             round(now, out);
         }
-        if (hot.size() > 0 || requested.size() > 0) {
+        if (hot.size() > 0 || requested.size() > 0 || !relay.isIdle()) {
             schedule(now, Math.max(config.roundNanos(), sending.budget().untilOpen(now)), out);
         }
     }

@@ -1,6 +1,5 @@
 package dev.hearsay.core.state.table;
 
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,15 +40,6 @@ final class PersistentArray<E> {
             node = ((Object[]) node)[child(index, level)];
         }
         return (E) node;
-    }
-
-    /** Pulls the leaf of an index that was set into the cache, but not the element. The result is meaningless. */
-    int prefetch(int index) {
-        @Nullable Object[] node = root;
-        for (int level = shift; level > 0; level -= BITS) {
-            node = (Object[]) Objects.requireNonNull(node[child(index, level)]);
-        }
-        return node[MADE_BY] == edition ? 1 : 0;
     }
 
     /** Replaces the element at an index of 0 or more. */

@@ -1,13 +1,10 @@
 package dev.hearsay.core.state.table;
 
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Fnv;
-import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.Sketch;
-import dev.hearsay.core.state.SortedView;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
 import java.util.ArrayDeque;
@@ -16,8 +13,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,13 +32,11 @@ public final class StateTable {
     /** A smaller table stays in the processor's cache. */
     private static final int CACHED_ENTRIES = 256;
 
-    private final long seed;
-    private final PersistentArray<Entry> slots = new PersistentArray<>();
+    private final EntrySlots slots;
     private final Deque<Integer> free = new ArrayDeque<>(0);
-    private final ShardedIndex byId = new ShardedIndex();
+
     private final HashIndex byHash;
-    private final NavigableMap<EntryId, Integer> sorted = new TreeMap<>();
-    private final NavigableMap<EntryId, Entry> entries = new SortedView<>(sorted, this::at);
+    private final NavigableMap<EntryId, Entry> entries;
 
     /** Tombstones, and entries with an expiry, each by their end. */
     private final EndQueue tombstones = new EndQueue();
@@ -58,11 +51,6 @@ public final class StateTable {
     private @Nullable Entry lastFound;
 
     private int lastSlot;
-
-    /** The collection whose name was hashed last. Decoded names are mostly one object. */
-    private @Nullable String lastCollection;
-
-    private long lastCollectionHash;
 
     /** Keeps the compiler from dropping the reads of {@link #prefetch}. */
     @SuppressWarnings("UnusedVariable")
@@ -83,7 +71,8 @@ public final class StateTable {
 
     /** @param seed differs between nodes, so that no set of ids or hashes collides at all of them */
     public StateTable(long seed) {
-        this.seed = seed;
+        this.slots = new EntrySlots(seed);
+        this.entries = new SortedView<>(slots, slots::at);
         this.byHash = new HashIndex(seed);
     }
 
@@ -92,22 +81,18 @@ public final class StateTable {
         if (lastFound != null && lastFound.id() == id) {
             return lastFound;
         }
-        int tag = tag(id);
-        SlotIndex shard = byId.of(tag);
-        for (int cell = shard.first(tag); cell != SlotIndex.NONE; cell = shard.next(cell)) {
-            Entry entry = at(shard.slot(cell));
-            if (entry.id().equals(id)) {
-                lastFound = entry;
-                lastSlot = shard.slot(cell);
-                return entry;
-            }
+        int slot = slots.slot(id);
+        if (slot == SlotIndex.NONE) {
+            return null;
         }
-        return null;
+        lastFound = slots.at(slot);
+        lastSlot = slot;
+        return lastFound;
     }
 
     public @Nullable Entry find(long hash) {
         int slot = byHash.slot(hash);
-        return slot == SlotIndex.NONE ? null : at(slot);
+        return slot == SlotIndex.NONE ? null : slots.at(slot);
     }
 
     /** Returns the entries with these hashes that the table has, in a list that the caller may change. */
@@ -139,10 +124,10 @@ public final class StateTable {
         byHash.forEach(action);
     }
 
-    /** Returns the entry of each slot at this moment. It never changes, and any thread may read it. */
-    public IntFunction<Entry> snapshot() {
-        PersistentArray<Entry> version = slots.snapshot();
-        return slot -> Objects.requireNonNull(version.get(slot));
+    /** Returns all entries at this moment, without a copy. The map never changes, and any thread may read it. */
+    public NavigableMap<EntryId, Entry> snapshot() {
+        EntrySlots version = slots.snapshot();
+        return new SortedView<>(version, version::at);
     }
 
     /**
@@ -155,29 +140,10 @@ public final class StateTable {
             return;
         }
         int read = 0;
-        int[] found = new int[news.size()];
-        for (int i = 0; i < found.length; i++) {
-            found[i] = tag(news.get(i).entry().id());
+        for (StateFrame.Pushed pushed : news) {
+            read += byHash.prefetch(pushed.entry().hash());
         }
-        for (int i = 0; i < found.length; i++) {
-            read += byId.prefetch(found[i])
-                    + byHash.prefetch(news.get(i).entry().hash());
-        }
-        int known = 0;
-        for (int i = 0; i < found.length; i++) {
-            SlotIndex shard = byId.of(found[i]);
-            int cell = shard.first(found[i]);
-            if (cell != SlotIndex.NONE) {
-                found[known++] = shard.slot(cell);
-            }
-        }
-        for (int i = 0; i < known; i++) {
-            read += slots.prefetch(found[i]);
-        }
-        Entry[] versions = new Entry[known];
-        for (int i = 0; i < known; i++) {
-            versions[i] = at(found[i]);
-        }
+        List<Entry> versions = slots.likelyReplaced(news);
         for (Entry version : versions) {
             read += version.id().kind();
         }
@@ -197,12 +163,11 @@ public final class StateTable {
         Entry before = find(entry.id());
         int slot = before == null ? freeSlot() : lastSlot;
         if (before == null) {
-            byId.add(tag(entry.id()), slot);
-            sorted.put(entry.id(), slot);
+            slots.add(slot, entry);
         } else {
             forget(before, slot);
+            slots.replace(slot, entry);
         }
-        slots.set(slot, entry);
         lastFound = entry;
         lastSlot = slot;
         byHash.set(slot, entry.hash());
@@ -223,10 +188,8 @@ public final class StateTable {
         Entry gone = Objects.requireNonNull(find(entry.id()));
         int slot = lastSlot;
         lastFound = null;
-        slots.set(slot, null);
+        slots.remove(slot);
         free.push(slot);
-        byId.remove(tag(gone.id()), slot);
-        sorted.remove(gone.id());
         byHash.clear(slot);
         forget(gone, slot);
         return new Event.StateChanged(gone, null, slot);
@@ -234,20 +197,6 @@ public final class StateTable {
 
     private int freeSlot() {
         return free.isEmpty() ? used++ : free.pop();
-    }
-
-    private Entry at(int slot) {
-        return Objects.requireNonNull(slots.get(slot));
-    }
-
-    /** Hashes an id with the seed. Keys come from users, who could make {@link EntryId#hashCode} collide. */
-    @SuppressWarnings("ReferenceEquality") // A shortcut: an equal name has the same hash.
-    private int tag(EntryId id) {
-        if (id.collection() != lastCollection) {
-            lastCollection = id.collection();
-            lastCollectionHash = Fnv.text(seed, lastCollection);
-        }
-        return (int) Prng.mix(Fnv.bytes(Fnv.octet(lastCollectionHash, id.kind()), id.key()) ^ id.owner());
     }
 
     private void forget(Entry entry, int slot) {
@@ -270,7 +219,7 @@ public final class StateTable {
     }
 
     private @Nullable Entry first(EndQueue queue) {
-        return queue.first() == SlotIndex.NONE ? null : at(queue.first());
+        return queue.first() == SlotIndex.NONE ? null : slots.at(queue.first());
     }
 
     /** Returns the entry with the earliest expiry, which may be past; null if none has one. */
@@ -313,7 +262,7 @@ public final class StateTable {
     }
 
     public int size() {
-        return sorted.size();
+        return slots.size();
     }
 
     /** Returns how many entries are not tombstones. */

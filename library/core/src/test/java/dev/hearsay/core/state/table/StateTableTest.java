@@ -1,6 +1,7 @@
 package dev.hearsay.core.state.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,10 +20,10 @@ import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 class StateTableTest {
     private static final int KEYS = 32;
@@ -116,26 +117,48 @@ class StateTableTest {
     void each_snapshot_keeps_what_there_was_when_it_was_taken(@ForAll long seed) {
         Random random = new Random(seed);
         StateTable table = new StateTable(seed);
-        Map<Integer, Entry> bySlot = new HashMap<>();
-        List<Map<Integer, Entry>> expected = new ArrayList<>();
-        List<IntFunction<Entry>> snapshots = new ArrayList<>();
+        Map<EntryId, Entry> model = new TreeMap<>();
+        List<Map<EntryId, Entry>> expected = new ArrayList<>();
+        List<Map<EntryId, Entry>> snapshots = new ArrayList<>();
         for (int step = 1; step <= 30_000; step++) {
             // Enough keys for an array of four levels.
             EntryId id = EntryId.first(StateKind.MAP, "m" + step % 2, Bytes.of("k" + random.nextInt(4_000)));
             Entry entry = Entry.of(id, step, 1, 0, Bytes.EMPTY);
             if (table.find(id) != null && random.nextInt(3) == 0) {
-                bySlot.remove(table.remove(entry).slot());
+                table.remove(model.remove(id));
             } else {
-                bySlot.put(table.put(entry).slot(), entry);
+                table.put(entry);
+                model.put(id, entry);
             }
             if (step % 1_000 == 0) {
                 snapshots.add(table.snapshot());
-                expected.add(Map.copyOf(bySlot));
+                expected.add(new TreeMap<>(model));
             }
         }
         for (int i = 0; i < snapshots.size(); i++) {
-            IntFunction<Entry> snapshot = snapshots.get(i);
-            expected.get(i).forEach((slot, entry) -> assertSame(entry, snapshot.apply(slot)));
+            Map<EntryId, Entry> snapshot = snapshots.get(i);
+            assertEquals(expected.get(i), snapshot);
+            assertEquals(List.copyOf(expected.get(i).values()), List.copyOf(snapshot.values()));
+        }
+    }
+
+    @Test
+    void ids_with_the_same_hash_stay_apart() {
+        Map<Integer, EntryId> byHash = new HashMap<>();
+        for (int i = 0; ; i++) {
+            EntryId id = EntryId.first(StateKind.MAP, "m", Bytes.of("k" + i));
+            EntryId twin = byHash.put(id.hash(1), id);
+            if (twin != null) {
+                StateTable table = new StateTable(1);
+                Entry first = Entry.of(twin, 1, 1, 0, Bytes.EMPTY);
+                Entry second = Entry.of(id, 1, 1, 0, Bytes.EMPTY);
+                table.put(first);
+                assertNull(table.put(second).before());
+                table.remove(first);
+                assertNull(table.entries().get(twin));
+                assertSame(second, table.entries().get(id));
+                return;
+            }
         }
     }
 }

@@ -1,0 +1,211 @@
+package dev.hearsay.core.state.spread;
+
+import dev.hearsay.core.Counters;
+import dev.hearsay.core.Counters.Counter;
+import dev.hearsay.core.Fnv;
+import dev.hearsay.core.Outbox;
+import dev.hearsay.core.dissemination.Gossip;
+import dev.hearsay.core.dissemination.TokenBucket;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.merge.Chunks;
+import dev.hearsay.core.state.merge.StateContext;
+import dev.hearsay.core.state.table.StateTable;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Carries bulk writes through a small pool in batches, over streams. The writer sends a batch to the member that
+ * follows it by name, which passes it to the next, and so on. Each member sends one copy, so all get the writes at the
+ * rate that one may send.
+ *
+ * <p>A member has one batch on its way at a time. If the receiver fails, the batch goes to the next on its route. If
+ * the receiver is slow to answer, later batches go around it. Whatever a member misses, it finds in an exchange.
+ */
+final class Relay {
+    /** Writes are bulk once they are half a second ahead of this rate, about half of what mail can carry. */
+    private static final int BULK_BYTES_PER_SECOND = 512 << 10;
+
+    /** How many rounds a batch may take to fill. Each batch costs a connection. A guess. */
+    private static final int GATHER_ROUNDS = 5;
+
+    /** Batches that may wait here. Beyond that, those of other writers are left to an exchange. */
+    private static final int MAX_BATCHES = 32;
+
+    /** Entries, and the members that have yet to get them. */
+    private record Batch(List<Entry> entries, List<Long> route, boolean own) {}
+
+    private record Transfer(long receiver, Batch batch) {}
+
+    private final StateTable table;
+    private final Counters counters;
+    private final Partners partners;
+    private final Sending sending;
+    private final long batchBytes;
+    private final long gatherNanos;
+
+    /** How long a batch waits for the answer to the one before, or for gossip to leave it enough of the budget. */
+    private final long patienceNanos;
+
+    private final TokenBucket writeRate = new TokenBucket(BULK_BYTES_PER_SECOND);
+
+    /** Own writes that are in no batch yet, and their bytes. */
+    private final Map<EntryId, Entry> gathered = new LinkedHashMap<>();
+
+    private long backlog;
+    private long gatheringSince;
+    private final Deque<Batch> batches = new ArrayDeque<>(0);
+
+    /** By stream. A member has at most one. */
+    private final Map<Long, Transfer> transfers = new LinkedHashMap<>();
+
+    private long lastStream;
+    private long lastSentAt;
+    private long carriedBytes;
+
+    Relay(StateContext context, Partners partners, Sending sending) {
+        StateConfig config = context.config();
+        this.table = context.table();
+        this.counters = context.counters();
+        this.partners = partners;
+        this.sending = sending;
+        // A batch has to fill before a waiting writer is slowed.
+        this.batchBytes = Math.min(Chunks.BYTES, Math.min(config.bytesPerSecond() / 4, config.maxBacklogBytes() / 16));
+        this.gatherNanos = GATHER_ROUNDS * config.roundNanos();
+        this.patienceNanos = config.exchangeNanos() / 2;
+    }
+
+    /**
+     * Takes an own write if it is part of a bulk load. Returns false if gossip has to spread it.
+     *
+     * @param room how many writes may wait. Further ones are left to an exchange, as in the {@link HotQueue}
+     */
+    boolean offer(Entry write, int room, long now) {
+        boolean bulk = !writeRate.halfFull(now);
+        writeRate.drain(sending.bytes(write));
+        if (!bulk || partners.successors(1).isEmpty()) {
+            return false;
+        }
+        if (gathered.size() >= room) {
+            counters.count(Counter.STATE_HOT_DROPPED);
+            return true;
+        }
+        gatheringSince = gathered.isEmpty() ? now : gatheringSince;
+        Entry replaced = gathered.put(write.id(), write);
+        backlog += write.bytes() - (replaced == null ? 0 : replaced.bytes());
+        carriedBytes += write.bytes();
+        return true;
+    }
+
+    /** Queues a batch that this node has received and merged, for the rest of its route. */
+    void passOn(StateFrame.Relayed batch) {
+        carriedBytes += batch.entries().stream().mapToLong(Entry::bytes).sum();
+        if (batches.size() >= MAX_BATCHES || batch.route().size() > Gossip.MAIL) {
+            counters.add(Counter.STATE_HOT_DROPPED, batch.entries().size());
+        } else if (!batch.route().isEmpty()) {
+            batches.add(new Batch(stillHeld(batch.entries()), batch.route(), false));
+        }
+    }
+
+    /** Sends the next batch, if one is ready and the last was answered. */
+    void send(long now, Outbox out) {
+        while (!isIdle() && maySend(now)) {
+            boolean due = !gathered.isEmpty() && (backlog >= batchBytes || now - gatheringSince >= gatherNanos);
+            if (due && batches.stream().noneMatch(Batch::own)) {
+                batches.add(ownBatch());
+            }
+            if (batches.isEmpty()) {
+                return;
+            }
+            transfer(batches.remove(), now, out);
+        }
+    }
+
+    /** A batch avoids a debt in the budget, which would hold back gossip, and with it the facts of services. */
+    private boolean maySend(long now) {
+        boolean overdue = lastStream == 0 || now - lastSentAt >= patienceNanos;
+        return overdue
+                ? sending.budget().open(now)
+                : !transfers.containsKey(lastStream) && sending.budget().covers(batchBytes, now);
+    }
+
+    private Batch ownBatch() {
+        List<Entry> entries = Chunks.first(gathered.values(), batchBytes);
+        for (Entry entry : entries) {
+            gathered.remove(entry.id());
+            backlog -= entry.bytes();
+        }
+        return new Batch(
+                entries,
+                partners.successors(Gossip.MAIL).stream().map(Relay::nameHash).toList(),
+                true);
+    }
+
+    private void transfer(Batch batch, long now, Outbox out) {
+        Member next = nextOn(batch.route);
+        List<Entry> entries = stillHeld(batch.entries);
+        if (next == null || entries.isEmpty()) {
+            counters.add(Counter.STATE_HOT_DROPPED, entries.size());
+            return;
+        }
+        long receiver = nameHash(next);
+        List<Long> rest = batch.route.stream().filter(name -> name != receiver).toList();
+        lastStream = sending.request(next.address(), new StateFrame.Relayed(entries, rest), out);
+        lastSentAt = now;
+        transfers.put(lastStream, new Transfer(receiver, new Batch(entries, rest, batch.own)));
+    }
+
+    /** Returns this node's nearest successor on a route that owes it no answer; null if there is none. */
+    private @Nullable Member nextOn(List<Long> route) {
+        for (Member member : partners.successors(Gossip.MAIL)) {
+            long name = nameHash(member);
+            if (route.contains(name) && transfers.values().stream().noneMatch(open -> open.receiver == name)) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    /** Returns the table's own copies of these entries, so nothing that was refused or replaced is passed on. */
+    private List<Entry> stillHeld(List<Entry> entries) {
+        return table.findAll(entries.stream().map(Entry::hash).toList());
+    }
+
+    private static long nameHash(Member member) {
+        return Fnv.text(Fnv.START, member.name());
+    }
+
+    /** Notes that a stream was answered or has failed. */
+    void onEnded(long stream, boolean answered) {
+        Transfer ended = transfers.remove(stream);
+        if (ended != null && !answered) {
+            batches.addFirst(ended.batch);
+        }
+    }
+
+    boolean isIdle() {
+        return gathered.isEmpty() && batches.isEmpty();
+    }
+
+    /** Returns whether that own write waits for a batch. */
+    boolean holds(Entry entry) {
+        return !gathered.isEmpty() && entry.equals(gathered.get(entry.id()));
+    }
+
+    /** Returns the bytes of the own writes that wait for a batch. */
+    long backlog() {
+        return backlog;
+    }
+
+    /** Returns the bytes of all entries that were ever written or received in bulk. */
+    long carriedBytes() {
+        return carriedBytes;
+    }
+}
