@@ -64,6 +64,11 @@
       <version>${pekko.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-distributed-data_2.13</artifactId>
+      <version>${pekko.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.jgroups</groupId>
       <artifactId>jgroups</artifactId>
       <version>${jgroups.version}</version>

@@ -25,7 +25,7 @@ final class Pekko implements Peer {
         this.system = system;
     }
 
-    static Peer start(int number, int seed, Witness witness) {
+    static ActorSystem system(int number, int seed) {
         Config config = ConfigFactory.parseMap(Map.of(
                         "pekko.actor.provider", "cluster",
                         "pekko.remote.artery.canonical.hostname", "127.0.0.1",
@@ -38,7 +38,11 @@ final class Pekko implements Peer {
                         "pekko.loglevel", "ERROR",
                         "pekko.stdout-loglevel", "OFF"))
                 .withFallback(ConfigFactory.load());
-        ActorSystem system = ActorSystem.create("peers", config);
+        return ActorSystem.create("peers", config);
+    }
+
+    static Peer start(int number, int seed, Witness witness) {
+        ActorSystem system = system(number, seed);
         system.actorOf(Props.create(Watching.class, () -> new Watching(witness)));
         return new Pekko(system);
     }

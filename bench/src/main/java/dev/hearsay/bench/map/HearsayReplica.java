@@ -1,0 +1,62 @@
+package dev.hearsay.bench.map;
+
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.State;
+import dev.hearsay.core.state.StateConfig;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Hearsay's shared map. Settings are the defaults, but for room for a million keys, and {@code -Drate} if it is given. */
+public final class HearsayReplica implements Replica {
+    private static final int PORTS = 25_600;
+
+    private final Cluster cluster;
+    private final State.SharedMap<String> map;
+
+    /** Starts the member. */
+    public HearsayReplica(int number) {
+        cluster = builder(number).start();
+        if (number > 0) {
+            cluster.join("127.0.0.1:" + PORTS).join().orThrow();
+        }
+        map = cluster.state().map("m", Codec.TEXT);
+    }
+
+    static Hearsay.Builder builder(int number) {
+        return Hearsay.builder()
+                .name("n" + number)
+                .bind("127.0.0.1", PORTS + number)
+                .state(StateConfig.DEFAULTS.with(config -> {
+                    config.maxEntries = 2_000_000;
+                    config.maxBytes = 1L << 30;
+                    config.bytesPerSecond = Long.getLong("rate", config.bytesPerSecond);
+                }));
+    }
+
+    @Override
+    public void put(String key, String value) {
+        map.put(key, value).join();
+    }
+
+    @Override
+    public void putAll(Map<String, String> values) {
+        map.putAll(values).join();
+    }
+
+    @Override
+    public @Nullable String get(String key) {
+        return map.get(key);
+    }
+
+    @Override
+    public int size() {
+        return map.size();
+    }
+
+    @Override
+    public int members() {
+        return cluster.members().size();
+    }
+}
