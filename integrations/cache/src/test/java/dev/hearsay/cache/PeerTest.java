@@ -1,5 +1,10 @@
 package dev.hearsay.cache;
 
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.sim.cluster.SimulatedClusters;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -45,5 +50,22 @@ class PeerTest {
     void the_end_of_another_session_does_not() {
         receive(heartbeat(SESSION + 1, SECOND, true));
         assertTrue(peer.awaited());
+    }
+
+    @Test
+    void a_leave_clears_the_caches_only_if_that_process_was_never_heard() {
+        SimulatedClusters sim = SimulatedClusters.of(1).start();
+        ClusterMember heard = sim.cluster(0).self();
+        ClusterMember unheard = sim.crash(0).restart(0).self();
+        Entries<Integer, String> rows = new Entries<>(1, Caffeine.newBuilder());
+        caches.add(rows);
+        rows.offer(1, new Entries.Entry<>(rows.lease(1, 1)));
+        peer.receive(heartbeat(SESSION, HEARD + 1, true), heard, true, HEARD + 1, caches);
+
+        peer.onLeft(heard, caches);
+        assertNotNull(rows.find(1));
+
+        peer.onLeft(unheard, caches);
+        assertNull(rows.find(1), "an entry outlives a process that was never heard");
     }
 }

@@ -2,6 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -55,10 +56,9 @@ final class JobShutdown extends LifecycleStep {
             return;
         }
         closeSchedulersBeforeNode();
-        boolean ended = CompletableFuture.allOf(stopAdmitting(), resign())
+        boolean ended = Waiting.join(CompletableFuture.allOf(stopAdmitting(), resign())
                 .handle((done, nodeClosed) -> true)
-                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
+                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS));
         if (!ended) {
             log.warn(
                     "The shutdown goes on after {} ms (hearsay.jobs.shutdown-timeout) without waiting for {}."

@@ -3,6 +3,7 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.spring.join.Waiting;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -60,12 +61,10 @@ final class PartitionsHandover extends LifecycleStep implements BeanPostProcesso
     void onStop() {
         // A handover is final, and a context that is only stopped may start again.
         if (context.isClosed()) {
-            nodes.forEach(node -> node.handOver()
-                    .exceptionally(failure -> {
-                        log.warn("Partitions were not handed over: {}", failure.toString());
-                        return null;
-                    })
-                    .join());
+            nodes.forEach(node -> Waiting.join(node.handOver().exceptionally(failure -> {
+                log.warn("Partitions were not handed over: {}", failure.toString());
+                return null;
+            })));
         }
     }
 }

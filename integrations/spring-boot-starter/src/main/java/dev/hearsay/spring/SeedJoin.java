@@ -1,6 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.spring.join.FirstJoin;
+import dev.hearsay.spring.join.Waiting;
 
 /** Holds the start until the catalog is there, so that the first call finds its instances. */
 final class SeedJoin extends LifecycleStep {
@@ -15,7 +16,7 @@ final class SeedJoin extends LifecycleStep {
 
     @Override
     void onStart() {
-        InvalidPropertyException.naming("hearsay.seeds", join::begin).join();
+        Waiting.join(InvalidPropertyException.naming("hearsay.seeds", join::begin));
         partitions.allowAcquiring();
     }
 

@@ -2,6 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -103,9 +104,9 @@ final class ServiceRegistration extends LifecycleStep
             return;
         }
         if (offered) {
-            cluster.services().register(service).join();
+            Waiting.join(cluster.services().register(service));
             log.info("Registered service '{}' on port {}", service.name(), service.port());
-        } else if (cluster.services().deregister(service.id()).join()) {
+        } else if (Waiting.join(cluster.services().deregister(service.id()))) {
             log.info("Withdrew service '{}'", service.name());
         }
         registered = offered;

@@ -2,6 +2,7 @@ package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.lease.Leases;
+import dev.hearsay.spring.join.Waiting;
 
 /** Holds a voter's start until it can vote, so that a rolling restart never takes the majority away. */
 final class VoterStart extends LifecycleStep {
@@ -17,7 +18,7 @@ final class VoterStart extends LifecycleStep {
     @Override
     void onStart() {
         if (!properties.voters().isEmpty()) {
-            Leases.of(cluster).ready().join();
+            Waiting.join(Leases.of(cluster).ready());
         }
     }
 

@@ -45,8 +45,8 @@ class SeedTableProcessesTest {
         public static void main(String[] arguments) throws IOException {
             try (var context = SpringApplication.run(Application.class, arguments)) {
                 Cluster cluster = context.getBean(Cluster.class);
-                Runnable print = () -> System.out.println(
-                        "sees " + Pool.of(cluster).liveMembers().size());
+                Runnable print = () -> System.out.println("has started, and sees "
+                        + Pool.of(cluster).liveMembers().size());
                 cluster.listen(event -> print.run());
                 print.run();
                 // The input ends with the test, however that ends.
@@ -84,7 +84,7 @@ class SeedTableProcessesTest {
                 .findFirst()
                 .orElseThrow()
                 .group());
-        awaitInAll(logs, "sees 3");
+        awaitInAll(logs, "has started, and sees 3");
         String fresh =
                 "SELECT address FROM hearsay_seeds WHERE seen_at BETWEEN CURRENT_TIMESTAMP - INTERVAL '10' MINUTE AND CURRENT_TIMESTAMP + INTERVAL '1' MINUTE";
         assertThat(database.queryForList(fresh)).hasSize(3);

@@ -1,15 +1,22 @@
 package dev.hearsay.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.SeedSource;
 import dev.hearsay.spring.join.FirstJoin;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration;
 import org.springframework.boot.autoconfigure.sql.init.SqlInitializationAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -50,6 +57,39 @@ class SeedTableTest {
                 .withBean(EarlyJoiner.class)
                 .run(context -> assertThat(rows()).isOne());
         assertThat(rows()).isZero();
+    }
+
+    @Test
+    void a_shutdown_during_the_join_closes_the_node() throws InterruptedException {
+        CompletableFuture<List<String>> answer = new CompletableFuture<>();
+        CountDownLatch asked = new CountDownLatch(1);
+        var context = new AnnotationConfigApplicationContext();
+        TestPropertyValues.of("hearsay.bind=127.0.0.1:0", "hearsay.join-timeout=10m")
+                .applyTo(context);
+        context.register(HearsayAutoConfiguration.class);
+        context.registerBean(SeedSource.class, () -> self -> {
+            asked.countDown();
+            return answer.get();
+        });
+        Thread starter = new Thread(context::refresh);
+        Thread closer = new Thread(context::close);
+        starter.start();
+        asked.await();
+        awaitStandstill(starter);
+        Cluster cluster = context.getBean(Cluster.class);
+
+        closer.start();
+        await().atMost(Duration.ofMinutes(1))
+                .during(Duration.ofMillis(300))
+                .until(() -> !cluster.closed().isDone());
+        answer.complete(List.of());
+
+        assertThat(cluster.closed()).succeedsWithin(Duration.ofMinutes(1));
+    }
+
+    private static void awaitStandstill(Thread thread) {
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> thread.getState().name().endsWith("WAITING"));
     }
 
     @Test

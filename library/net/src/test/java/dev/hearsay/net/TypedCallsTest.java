@@ -67,6 +67,27 @@ class TypedCallsTest {
     }
 
     @Test
+    void aRelayedAnswerCountsOnce() throws Exception {
+        List<Cluster> pool = nodes.cluster("n", 3);
+        pool.forEach(node -> node.onQuery("double", NUMBERS, NUMBERS, number -> 2 * number));
+        QueryRequest question = QueryRequest.named("double").withPayload(NUMBERS, 21).withRelays(1).withTimeout(Duration.ofSeconds(20));
+        assertEquals(1, question.relayFactor());
+        assertEquals(Map.of("n0", 42, "n1", 42, "n2", 42), pool.get(0).query(question).get(30, SECONDS).answers(NUMBERS));
+    }
+
+    @Test
+    void theApplicationCanCompleteAFutureOfTheNodeAsynchronously() throws Exception {
+        Cluster node = nodes.start("one");
+        QueryRequest unanswered = QueryRequest.named("nobody").withTimeout(Duration.ofMinutes(10));
+        CompletableFuture<QueryResult> result = node.query(unanswered).completeAsync(() -> {
+            throw new ArithmeticException();
+        });
+        Throwable failure = result.handle((value, thrown) -> thrown).get(20, SECONDS);
+        assertEquals(ArithmeticException.class, failure.getCause().getClass());
+        assertTrue(result.isCompletedExceptionally());
+    }
+
+    @Test
     void anAnswerThatIsTooLongIsLogged() throws Exception {
         CompletableFuture<ILoggingEvent> line = new CompletableFuture<>();
         AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {

@@ -1,5 +1,6 @@
 package dev.hearsay.agent.access;
 
+import dev.hearsay.wire.Sha256;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.state.TokenFile;
@@ -123,10 +124,6 @@ public final class AccessFile {
     }
 
     private static Bytes digest(String value) {
-        try {
-            return Bytes.adopt(MessageDigest.getInstance("SHA-256").digest(value.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
+ return Bytes.adopt(Sha256.of(value.getBytes(UTF_8)));
+}
 }

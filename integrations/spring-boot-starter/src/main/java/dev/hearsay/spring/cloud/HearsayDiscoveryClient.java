@@ -1,5 +1,6 @@
 package dev.hearsay.spring.cloud;
 
+import dev.hearsay.spring.join.Waiting;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,7 +26,7 @@ record HearsayDiscoveryClient(Lookups lookups) implements DiscoveryClient {
 
     private static <T> T await(CompletableFuture<T> answer) {
         try {
-            return answer.join();
+            return Waiting.join(answer);
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }

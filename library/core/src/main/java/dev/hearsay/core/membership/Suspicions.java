@@ -409,7 +409,8 @@ public final class Suspicions {
     /**
      * Handles a verdict by any member, or a member's own farewell (memberlist's {@code deadNode}). A member that was
      * never suspect here may have had no chance to refute, so it is probed first. Otherwise a node that was cut off,
-     * has declared everybody dead and then recovers would get them all given up.
+     * has declared everybody dead and then recovers would get them all given up. The same holds after a pause of this
+     * node, in which it may have missed the refutation.
      */
     public void onDead(Message.Dead news, long now, Outbox out) {
         Member known = table.find(news.node());
@@ -428,12 +429,16 @@ public final class Suspicions {
                 || !Precedence.overrides(next, news.incarnation(), known.claimed(), known.incarnation())) {
             counters.count(Counter.NEWS_STALE);
         } else if (news.leaving() || credible(news.accuser(), now)) {
-            if (next == MemberState.DEAD && known.claimed() == MemberState.ALIVE) {
+            if (next == MemberState.DEAD && mayBeAlive(known, now, out)) {
                 probeFirst(known, news, now, out);
             } else {
                 giveUp(known, news, next, now, out);
             }
         }
+    }
+
+    private boolean mayBeAlive(Member known, long now, Outbox out) {
+        return known.claimed() == MemberState.ALIVE || (known.claimed() == MemberState.SUSPECT && health.away(now, now, out));
     }
 
     private void probeFirst(Member known, Message.Dead news, long now, Outbox out) {

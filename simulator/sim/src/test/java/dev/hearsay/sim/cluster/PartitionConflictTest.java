@@ -1,5 +1,8 @@
 package dev.hearsay.sim.cluster;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import dev.hearsay.sim.InvariantViolation;
+import java.util.concurrent.atomic.AtomicBoolean;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -57,6 +60,23 @@ class PartitionConflictTest {
         assertSettlesOn(Map.of("first+second", COUNT));
         assertEquals(0, sum("discarded"));
         assertEquals(COUNT, sum("merged"));
+    }
+
+    @SimulatedTest(nodes = 3, seeds = 1)
+    void aMergeThatThrowsKeepsTheOlderStateAndCountsTheOther(SimulatedClustersBuilder builder) {
+        AtomicBoolean first = new AtomicBoolean(true);
+        settings = each -> each.onConflict(Codec.TEXT, (ours, theirs) -> {
+            if (first.getAndSet(false)) {
+                throw new ArithmeticException();
+            }
+            return "merged";
+        });
+        begin(builder);
+        clusters.isolate(2).run(ofSeconds(90)).heal();
+        // The fixture reports the application's failure once, and can then go on.
+        assertThrows(InvariantViolation.class, () -> clusters.run(ofSeconds(10)));
+        assertSettlesOn(Map.of("first", 1, "merged", COUNT - 1));
+        assertEquals(1, sum("discarded"));
     }
 
     @SimulatedTest(nodes = 3, seeds = 1)
