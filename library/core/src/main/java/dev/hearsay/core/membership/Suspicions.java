@@ -438,7 +438,8 @@ public final class Suspicions {
     }
 
     private boolean mayBeAlive(Member known, long now, Outbox out) {
-        return known.claimed() == MemberState.ALIVE || (known.claimed() == MemberState.SUSPECT && health.away(now, now, out));
+        return known.claimed() == MemberState.ALIVE
+                || (known.claimed() == MemberState.SUSPECT && health.away(now, now, out));
     }
 
     private void probeFirst(Member known, Message.Dead news, long now, Outbox out) {

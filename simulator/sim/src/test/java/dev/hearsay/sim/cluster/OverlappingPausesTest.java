@@ -1,9 +1,9 @@
 package dev.hearsay.sim.cluster;
 
-import dev.hearsay.sim.junit.SimulatedTest;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 
+import dev.hearsay.sim.junit.SimulatedTest;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +16,8 @@ class OverlappingPausesTest {
     void membersThatResumeTogetherDoNotConfirmEachOthersOldNews(SimulatedClustersBuilder builder) {
         SimulatedClusters pool = builder.together().start();
         Random random = new Random(pool.seed());
-        List<Integer> order = new ArrayList<>(IntStream.range(0, pool.size()).boxed().toList());
+        List<Integer> order =
+                new ArrayList<>(IntStream.range(0, pool.size()).boxed().toList());
         for (int round = 0; round < 3; round++) {
             Collections.shuffle(order, random);
             pool.pause(order.get(0)).run(ofSeconds(3));
