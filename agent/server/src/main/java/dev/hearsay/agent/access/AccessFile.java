@@ -1,19 +1,17 @@
 package dev.hearsay.agent.access;
 
-import dev.hearsay.wire.Sha256;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hearsay.agent.state.TokenFile;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.text.UnicodeText;
+import dev.hearsay.wire.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,6 +122,6 @@ public final class AccessFile {
     }
 
     private static Bytes digest(String value) {
- return Bytes.adopt(Sha256.of(value.getBytes(UTF_8)));
-}
+        return Bytes.adopt(Sha256.of(value.getBytes(UTF_8)));
+    }
 }
