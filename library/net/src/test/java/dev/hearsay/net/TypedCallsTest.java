@@ -70,9 +70,14 @@ class TypedCallsTest {
     void aRelayedAnswerCountsOnce() throws Exception {
         List<Cluster> pool = nodes.cluster("n", 3);
         pool.forEach(node -> node.onQuery("double", NUMBERS, NUMBERS, number -> 2 * number));
-        QueryRequest question = QueryRequest.named("double").withPayload(NUMBERS, 21).withRelays(1).withTimeout(Duration.ofSeconds(20));
+        QueryRequest question = QueryRequest.named("double")
+                .withPayload(NUMBERS, 21)
+                .withRelays(1)
+                .withTimeout(Duration.ofSeconds(20));
         assertEquals(1, question.relayFactor());
-        assertEquals(Map.of("n0", 42, "n1", 42, "n2", 42), pool.get(0).query(question).get(30, SECONDS).answers(NUMBERS));
+        assertEquals(
+                Map.of("n0", 42, "n1", 42, "n2", 42),
+                pool.get(0).query(question).get(30, SECONDS).answers(NUMBERS));
     }
 
     @Test

@@ -1,20 +1,20 @@
 package dev.hearsay.sim.cluster;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import dev.hearsay.sim.InvariantViolation;
-import java.util.concurrent.atomic.AtomicBoolean;
 import static java.time.Duration.ofHours;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.junit.SimulatedTest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 /** Which state survives when a partition has two. A state is the name of the phase in which it began. */
