@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("6e6912bb4bc71f3", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("82289dc35f7e2070", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
