@@ -137,7 +137,7 @@ public final class Node {
         queries = new Queries(asking, membership, delegate, heard);
         replies = new Replies(asking, membership, delegate, heard, queries, answers, dissemination);
         DelegateState above = new DelegateState(delegate, membership, intents, userEvents, heard, counters);
-        antiEntropy = new AntiEntropy(context, membership, above);
+        antiEntropy = new AntiEntropy(context, membership, above, forwarding);
         reconnects = new Reconnects(context.with(new Prng(Prng.mix(seed + 4))), membership, antiEntropy);
         reaper = new Reaper(context, membership);
         departure = new Departure(context, membership, intents, dissemination, gossip, forwarding, guards);

@@ -5,6 +5,7 @@ import dev.hearsay.core.Message;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.Timer;
 import dev.hearsay.core.dissemination.Dissemination.Arrival;
+import dev.hearsay.core.membership.Member;
 
 /**
  * Forwards fresh news at once. The next gossip tick is half an interval away on average, and that delay would add up at
@@ -122,6 +123,16 @@ public final class Forwarding {
         refill(now);
         if (2 * saved > BURST * price) {
             mail(self, now, out);
+        }
+    }
+
+    /**
+     * Mails a member that has joined through this node to the others of a small pool. Members that start together know
+     * few others, so their gossip misses some. A join costs more than these packets, so the bucket does not pay for them.
+     */
+    public void introduce(Member newcomer, int live, Outbox out) {
+        if (delay > 0 && live <= Gossip.MAIL) {
+            gossip.mailOwn(newcomer.toAlive(), out);
         }
     }
 

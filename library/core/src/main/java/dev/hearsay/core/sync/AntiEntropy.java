@@ -14,6 +14,7 @@ import dev.hearsay.core.StreamMessage.Delta;
 import dev.hearsay.core.StreamMessage.Digest;
 import dev.hearsay.core.StreamMessage.PushPull;
 import dev.hearsay.core.Timer;
+import dev.hearsay.core.dissemination.Forwarding;
 import dev.hearsay.core.membership.Claim;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
@@ -53,6 +54,7 @@ public final class AntiEntropy {
     private final Digests digests;
     private final Membership membership;
     private final DelegateState above;
+    private final Forwarding forwarding;
     private final Counters counters;
     private final Prng random;
     private final PushPullInterval interval;
@@ -82,7 +84,7 @@ public final class AntiEntropy {
         }
     }
 
-    public AntiEntropy(NodeContext node, Membership membership, DelegateState above) {
+    public AntiEntropy(NodeContext node, Membership membership, DelegateState above, Forwarding forwarding) {
         this.node = node;
         this.config = node.config();
         this.table = node.table();
@@ -90,6 +92,7 @@ public final class AntiEntropy {
         this.random = node.random();
         this.membership = membership;
         this.above = above;
+        this.forwarding = forwarding;
         this.digests = new Digests(table, above);
         this.interval = new PushPullInterval(node);
     }
@@ -209,7 +212,13 @@ public final class AntiEntropy {
             return;
         }
         out.reply(stream, local(remote.join()));
+        int before = table.live();
         merge(remote, now, out);
+        Member newcomer =
+                remote.claims().size() == 1 ? table.find(remote.claims().get(0).node()) : null;
+        if (newcomer != null && table.live() > before && before > 1) {
+            forwarding.introduce(newcomer, table.live(), out);
+        }
     }
 
     /** Merges the reply to a push/pull that this node began. */
