@@ -77,6 +77,14 @@ class LauncherTest {
     }
 
     @Test
+    void aBundledRuntimeIsPreferredToJavaHome() throws Exception {
+        Path runtime = lib.resolve("runtime");
+        executable(Files.createDirectories(runtime.resolve("bin")).resolve("java"), "#!/bin/sh\necho bundled\n");
+        Files.copy(java.resolve("release"), runtime.resolve("release"));
+        assertEquals(List.of("bundled"), run("agent"));
+    }
+
+    @Test
     void whoeverCannotWriteThereGoesWithout() throws Exception {
         // Root may write to any folder, but not where a file stands in its place.
         Files.writeString(lib.resolve("archives"), "");
