@@ -1,6 +1,7 @@
 package dev.hearsay.sim.cluster;
 
 import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofMinutes;
 import static java.time.Duration.ofSeconds;
 
 import dev.hearsay.sim.junit.SimulatedTest;
@@ -26,7 +27,7 @@ class OverlappingPausesTest {
             }
             pool.run(ofSeconds(10)).resume(order.get(0)).run(ofSeconds(200));
             order.subList(1, 7).forEach(pool::resume);
-            pool.awaitAgreement(ofSeconds(600));
+            pool.awaitAgreement(ofMinutes(10));
         }
     }
 }
