@@ -64,7 +64,7 @@ class SeedTableTest {
         CompletableFuture<List<String>> answer = new CompletableFuture<>();
         CountDownLatch asked = new CountDownLatch(1);
         var context = new AnnotationConfigApplicationContext();
-        TestPropertyValues.of("hearsay.bind=127.0.0.1:0", "hearsay.join-timeout=10m")
+        TestPropertyValues.of("hearsay.bind=127.0.0.1:0", "hearsay.seeds=", "hearsay.join-timeout=10m")
                 .applyTo(context);
         context.register(HearsayAutoConfiguration.class);
         context.registerBean(SeedSource.class, () -> self -> {

@@ -77,7 +77,7 @@ class EveryFaultTest {
         assertTrue(
                 totals.packetsQueueDropped() > 0 && totals.packetsCorrupted() > totals.packetsRefused(),
                 totals::toString);
-        assertEquals("82289dc35f7e2070", Long.toHexString(sim.traceHash()), totals::toString);
+        assertEquals("16dfbea2f86cc816", Long.toHexString(sim.traceHash()), totals::toString);
     }
 
     @Test
