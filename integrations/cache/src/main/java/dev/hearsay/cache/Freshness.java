@@ -109,10 +109,11 @@ final class Freshness {
         if (heartbeat != null) {
             peer.receive(heartbeat, listed.orElse(null), status.live(), now, caches);
         }
-        boolean restarted = status.live() && fact == null;
+        // A heartbeat also vanishes when it expires, as it does after a leap of the clock.
+        boolean restarted = status.live() && fact == null && !peer.awaits(listed.orElseThrow());
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
-        boolean overdue = !status.live() && now - peer.confirmedNanos() >= patience;
+        boolean overdue = (!status.live() || fact == null) && now - peer.confirmedNanos() >= patience;
         if (status == ClusterMember.Status.LEFT) {
             peer.onLeft(listed.orElseThrow(), caches);
         } else if (restarted) {

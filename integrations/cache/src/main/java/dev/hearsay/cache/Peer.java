@@ -38,6 +38,11 @@ final class Peer {
         return awaited;
     }
 
+    /** Returns whether that very process was heard, and owes its next heartbeat. */
+    boolean awaits(ClusterMember member) {
+        return awaited && known != null && member.isSameProcess(known);
+    }
+
     boolean considersFailed(String member) {
         return last != null && last.failed().contains(member.hashCode());
     }
