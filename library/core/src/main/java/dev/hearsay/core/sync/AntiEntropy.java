@@ -1,5 +1,7 @@
 package dev.hearsay.core.sync;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
@@ -212,13 +214,19 @@ public final class AntiEntropy {
             return;
         }
         out.reply(stream, local(remote.join()));
-        int before = table.live();
+        Claim lone = remote.claims().size() == 1 ? remote.claims().get(0) : null;
+        boolean news = lone != null && !lists(lone);
         merge(remote, now, out);
-        Member newcomer =
-                remote.claims().size() == 1 ? table.find(remote.claims().get(0).node()) : null;
-        if (newcomer != null && table.live() > before && before > 1) {
-            forwarding.introduce(newcomer, table.live(), out);
+        if (lone != null && news && lists(lone) && table.live() > 2) {
+            forwarding.introduce(requireNonNull(table.find(lone.node())), table.live(), out);
         }
+    }
+
+    private boolean lists(Claim claim) {
+        Member member = table.find(claim.node());
+        return member != null
+                && member.state() == MemberState.ALIVE
+                && member.claim().equals(claim);
     }
 
     /** Merges the reply to a push/pull that this node began. */
