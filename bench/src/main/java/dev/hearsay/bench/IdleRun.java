@@ -9,8 +9,6 @@ import java.util.TreeMap;
 
 /** One process that {@link Idle} measures. It has a network namespace of its own, so that ports and byte counters are its alone. */
 final class IdleRun implements AutoCloseable {
-    private static final List<String> OWN_NETWORK =
-            List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh");
 
     /** Linux rounds the user time and the system time of a process to 10 ms each. */
     private static final long ROUNDING_NANOS = 20_000_000;
@@ -30,7 +28,7 @@ final class IdleRun implements AutoCloseable {
     /** Starts a pool of so many members. One member is an agent, started by the launcher. */
     IdleRun(int members) throws IOException {
         this.members = members;
-        List<String> command = new ArrayList<>(OWN_NETWORK);
+        List<String> command = NetworkNamespace.command();
         if (members == 1) {
             command.addAll(List.of("./hearsay", "agent", "-node=idle", "-bind=127.0.0.1"));
         } else {

@@ -1,6 +1,7 @@
 package dev.hearsay.bench.detection;
 
 import dev.hearsay.bench.LoopbackAgent;
+import dev.hearsay.bench.NetworkNamespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,8 +13,6 @@ import java.util.stream.Stream;
 
 /** A {@link Trial} in a network namespace of its own, and what it has measured. Ports and byte counters are its alone. */
 final class IsolatedTrial {
-    private static final String NETWORK =
-            "ip link set lo up multicast on && ip route add 224.0.0.0/4 dev lo && exec \"$@\"";
 
     final PeerSystem system;
     final String version;
@@ -35,7 +34,7 @@ final class IsolatedTrial {
     /** Starts a program in a network namespace of its own. */
     static Process isolate(List<String> program) throws IOException {
         List<String> command =
-                new ArrayList<>(List.of("unshare", "--map-root-user", "--net", "sh", "-c", NETWORK, "sh"));
+                NetworkNamespace.command("ip link set lo multicast on", "ip route add 224.0.0.0/4 dev lo");
         command.addAll(program);
         return new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)

@@ -2,6 +2,7 @@ package dev.hearsay.bench.gossipsub;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hearsay.bench.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -55,8 +56,7 @@ public final class CpuTrial {
                     "usage: bench/run gossipsub cpu [CPU-SECONDS for each row, 1 to 99] [hearsay|js-libp2p]");
             System.exit(2);
         }
-        List<String> isolated = new ArrayList<>(
-                List.of("unshare", "-rn", "sh", "-c", "PATH=$PATH:/usr/sbin; ip link set lo up && exec \"$@\"", "sh"));
+        List<String> isolated = NetworkNamespace.command();
         isolated.addAll(java(CpuTrial.class));
         isolated.addAll(args);
         for (List<String> command : List.of(List.of("tests/libp2p/src/test/bin/install-js", JS), isolated)) {

@@ -1,8 +1,8 @@
 package dev.hearsay.bench.partitions;
 
+import dev.hearsay.bench.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Runs each part of {@code bench/run partitions} in a JVM of its own, whose only network is loopback. */
@@ -42,8 +42,7 @@ public final class PartitionBench {
         }
         int status = 0;
         for (String part : parts) {
-            List<String> command =
-                    new ArrayList<>(List.of("unshare", "-rn", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
+            List<String> command = NetworkNamespace.command();
             command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
             OPENED.forEach(name -> command.add("--add-opens=java.base/" + name + "=ALL-UNNAMED"));
             command.addAll(HAZELCAST_OPTIONS);

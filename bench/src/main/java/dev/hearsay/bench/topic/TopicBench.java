@@ -1,5 +1,6 @@
 package dev.hearsay.bench.topic;
 
+import dev.hearsay.bench.NetworkNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,11 +8,10 @@ import java.util.List;
 
 /** Runs the trials of each row for each system, each in its own network namespace. */
 public final class TopicBench {
-    private static final String NETWORK = "PATH=$PATH:/usr/sbin; ip link set lo mtu 1500 up";
 
     /** Without segmentation offload, packets are counted and lost one by one, as on Ethernet. */
     private static final String LOSS =
-            " gso_max_segs 1 && iptables -A INPUT -m statistic --mode random --probability 0.05 -j DROP";
+            "ip link set lo gso_max_segs 1; iptables -A INPUT -m statistic --mode random --probability 0.05 -j DROP";
 
     private static final List<String> ROWS = List.of("large", "faults", "small");
     private static final List<String> SYSTEMS = List.of("hearsay", "redis", "nats");
@@ -51,8 +51,7 @@ public final class TopicBench {
     }
 
     private static void run(boolean loss, List<String> trial) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(
-                List.of("unshare", "-rn", "sh", "-c", NETWORK + (loss ? LOSS : "") + " && exec \"$@\"", "sh"));
+        List<String> command = NetworkNamespace.command("ip link set lo mtu 1500", loss ? LOSS : "");
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of(
                 "-Xms2g",
