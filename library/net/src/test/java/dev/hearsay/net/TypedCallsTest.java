@@ -67,7 +67,7 @@ class TypedCallsTest {
     }
 
     @Test
-    void aRelayedAnswerCountsOnce() throws Exception {
+    void aQueryWithRelaysGetsEveryAnswer() throws Exception {
         List<Cluster> pool = nodes.cluster("n", 3);
         pool.forEach(node -> node.onQuery("double", NUMBERS, NUMBERS, number -> 2 * number));
         QueryRequest question = QueryRequest.named("double")

@@ -98,6 +98,7 @@ public final class EntryId implements Comparable<EntryId> {
         return order == 0 ? Long.compareUnsigned(owner, other.owner) : order;
     }
 
+    /** The lab runs this code in a browser, and TeaVM lacks {@code Arrays.compareUnsigned}. */
     private int compareKey(byte[] other) {
         int common = Math.min(key.length, other.length);
         for (int i = 0; i < common; i++) {
