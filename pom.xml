@@ -101,12 +101,12 @@
     <awaitility.version>4.4.0</awaitility.version>
     <d3.version>6.6.0</d3.version>
     <gson.version>2.15.0</gson.version>
-    <h2.version>2.4.240</h2.version>
+    <h2.version>2.5.252</h2.version>
     <jackson.version>2.23.0</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>
     <json-schema-validator.version>1.5.8</json-schema-validator.version>
-    <junit.version>5.13.4</junit.version>
+    <junit.version>5.14.5</junit.version>
     <logback.version>1.5.34</logback.version>
     <micrometer.version>1.15.12</micrometer.version>
     <msgpack.version>0.9.12</msgpack.version>

@@ -18,7 +18,7 @@
   <properties>
     <!-- There is no jar to install. -->
     <maven.install.skip>true</maven.install.skip>
-    <selenium.version>4.38.0</selenium.version>
+    <selenium.version>4.53.0</selenium.version>
   </properties>
 
   <dependencies>
