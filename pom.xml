@@ -101,7 +101,9 @@
     <awaitility.version>4.4.0</awaitility.version>
     <d3.version>6.6.0</d3.version>
     <gson.version>2.15.0</gson.version>
-    <h2.version>2.5.252</h2.version>
+    <!-- Not 2.5.252: its RandomAccessStore.writeChunk writes the file's header before it sets lastChunk. The header then names the
+         previous commit, and releases up to 0.4.0 lose writes when they open such a file. ChunkFileTest fails with that version. -->
+    <h2.version>2.4.240</h2.version>
     <jackson.version>2.23.0</jackson.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jspecify.version>1.0.1</jspecify.version>

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,6 +55,42 @@ class JournalTest {
             open("b", "next");
             assertEquals(Map.of("a", length == whole.length ? "né\n" : "old", "b", "next"), open());
         }
+    }
+
+    @Test
+    void everyFlushedChangeSurvivesAKillAndAPowerCutDuringTheNext() throws IOException {
+        Random random = new Random(1);
+        Path live = dir.resolve("live");
+        Map<String, String> flushed = new HashMap<>();
+        int rewrites = 0;
+        for (int start = 0; start < 2; start++) {
+            try (Journal journal = new Journal(live, "test", 1)) {
+                if (start > 0) {
+                    journal.load((key, value) -> {});
+                }
+                byte[] before = {};
+                for (int i = 0; i < 60; i++) {
+                    String key = "key" + random.nextInt(4);
+                    String value = random.nextInt(4) == 0 && i > 0 ? null : "%03000d".formatted(i);
+                    journal.put(key, TextNode.valueOf(value));
+                    journal.flush(true);
+                    byte[] after = Files.readAllBytes(live);
+                    if (i > 0 && after.length > before.length) {
+                        byte[] torn = after.clone();
+                        int hole = random.nextInt(before.length, torn.length);
+                        Arrays.fill(torn, hole, Math.min(hole + 512, torn.length), (byte) 0);
+                        Files.write(file(), torn);
+                        assertEquals(flushed, open(), "power cut in change " + i);
+                    }
+                    flushed.compute(key, (same, old) -> value);
+                    Files.write(file(), after);
+                    assertEquals(flushed, open(), "kill after change " + i);
+                    rewrites += after.length < before.length ? 1 : 0;
+                    before = after;
+                }
+            }
+        }
+        assertTrue(rewrites > 0);
     }
 
     @Test

@@ -88,14 +88,13 @@ final class SnapshotReader {
 
     /**
      * Returns whether this is a snapshot, however damaged, and not another program's file. It is if it has a snapshot's
-     * line, or only zeros, as a power cut leaves them.
+     * line, or at most the start of one and zeros, as a power cut leaves them.
      *
      * @throws IOException if the stream does
      */
     static boolean isSnapshot(InputStream in) throws IOException {
         String text = new String(in.readNBytes(MAX_BYTES_TO_RECOGNISE), StandardCharsets.ISO_8859_1);
-        return ALIVE.startsWith(text)
-                || text.chars().allMatch(each -> each == 0)
+        return ALIVE.startsWith(text.replace("\0", ""))
                 || KNOWN_LINE.matcher(text).find();
     }
 

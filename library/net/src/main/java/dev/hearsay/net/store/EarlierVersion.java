@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Recovers a store after a power cut, when its newest version may lack pages. The last synced version is still whole:
+ * Recovers a store whose newest version has damaged pages. The last synced version is still whole:
  * {@link MvStoreFile} never overwrites it, and notes its number in each later version.
  */
 final class EarlierVersion {
@@ -32,7 +32,7 @@ final class EarlierVersion {
         List<Entry> found = new ArrayList<>();
         try {
             Files.copy(file, scratch, StandardCopyOption.REPLACE_EXISTING);
-            MVStore store = MvStoreFile.library(scratch).open();
+            MVStore store = new ChunkFile().openStore(scratch);
             try {
                 collect(store, found);
             } finally {

@@ -15,8 +15,10 @@ import org.h2.mvstore.FileStore;
  * MVStore silently goes back to an earlier version. Comparing the two reveals that.
  */
 final class FileHeader {
-    private static final int HEADER_BYTES = 4096;
+    static final int HEADER_BYTES = 4096;
+
     private static final String BEGINNING = "H:";
+    private static final String CLEAN = ",clean:1,";
     private static final Pattern VERSION = Pattern.compile(",version:([0-9a-f]{1,15})[,\n]");
 
     private FileHeader() {}
@@ -37,14 +39,22 @@ final class FileHeader {
         }
     }
 
-    /**
-     * Returns the version, or -1 without a valid header. It reads through MVStore's channel, because closing one of our
-     * own would release this process's lock on the file.
-     */
+    /** Returns the version, or -1 without a valid header. */
     static long version(FileStore<?> file) {
-        int length = (int) Math.min(HEADER_BYTES, file.size());
-        String header = new String(file.readFully(null, 0, length).array(), StandardCharsets.ISO_8859_1);
-        Matcher matcher = VERSION.matcher(header);
-        return header.startsWith(BEGINNING) && matcher.find() ? Long.parseLong(matcher.group(1), 16) : -1;
+        String headers = bothCopies(file);
+        Matcher matcher = VERSION.matcher(headers);
+        return headers.startsWith(BEGINNING) && matcher.find() ? Long.parseLong(matcher.group(1), 16) : -1;
+    }
+
+    /** Returns whether both copies say that the file was closed. */
+    static boolean isMarkedClean(FileStore<?> file) {
+        String headers = bothCopies(file);
+        return headers.indexOf(CLEAN) != headers.lastIndexOf(CLEAN);
+    }
+
+    /** Reads through MVStore's channel, because closing one of our own would release this process's lock on the file. */
+    private static String bothCopies(FileStore<?> file) {
+        int length = (int) Math.min(2 * HEADER_BYTES, file.size());
+        return new String(file.readFully(null, 0, length).array(), StandardCharsets.ISO_8859_1);
     }
 }

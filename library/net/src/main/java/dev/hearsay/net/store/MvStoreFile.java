@@ -53,9 +53,6 @@ final class MvStoreFile implements EntryStore {
     /** The last version that was synced. */
     static final String ON_DISK_MARK = "disk";
 
-    /** Few pages are read twice, because all entries are in memory anyway. */
-    private static final int CACHE_MEGABYTES = 4;
-
     /** When less than this share of the file, in percent, is in use, it is rewritten piece by piece. */
     private static final int LEAST_FILL_PERCENT = 60;
 
@@ -92,16 +89,16 @@ final class MvStoreFile implements EntryStore {
     MvStoreFile(Path file, boolean sync) {
         this.file = file;
         this.sync = sync;
-        MVStore opened = open();
+        ChunkFile chunks = new ChunkFile();
+        MVStore opened = open(chunks);
         try {
-            long versionBefore = FileHeader.version(opened.getFileStore());
             requireOwn(opened);
             boolean unnamed = opened.getCurrentVersion() > 0 && !(opened.hasMap(ENTRIES) && opened.hasMap(MARKS));
             onDisk(opened);
             entries = entries(opened);
             marks = marksIfSound(opened);
             checkFormat();
-            wentBack = opened.getCurrentVersion() < versionBefore;
+            wentBack = opened.getCurrentVersion() < chunks.lastWrittenVersion();
             mapLost = unnamed || (entries.isEmpty() && number(FILLED_MARK) > 0);
         } catch (RuntimeException | Error e) {
             opened.closeImmediately();
@@ -109,22 +106,14 @@ final class MvStoreFile implements EntryStore {
         }
     }
 
-    static MVStore.Builder library(Path file) {
-        return new MVStore.Builder()
-                .fileName(file.toAbsolutePath().toString())
-                .autoCommitDisabled()
-                .cacheSize(CACHE_MEGABYTES)
-                .compress();
-    }
-
-    private MVStore open() {
-        MVStore opened = library(file).open();
+    private MVStore open(ChunkFile chunks) {
+        MVStore opened = chunks.openStore(file);
         if (opened.isReadOnly()) {
             opened.closeImmediately();
             throw new HearsayException("cannot write the state store " + file + ": this user may only read it", null);
         }
         opened.setVersionsToKeep(0);
-        // Space is reused after a sync, and not after some time: see onDisk().
+        // MVStore waits 45 s before it reuses space, and allows less to a user who syncs first, as onDisk() does.
         opened.setRetentionTime(0);
         store = opened;
         held = null;
@@ -249,6 +238,11 @@ final class MvStoreFile implements EntryStore {
         return new Kept(all, read, reading.damaged() + (incomplete ? 1 : 0) + (marksDamaged ? 1 : 0));
     }
 
+    /** Returns whether the version that was read is whole, and the only damage is that later ones are missing. */
+    boolean lacksOnlyItsEnd(Kept read) {
+        return wentBack && !mapLost && read.damaged() == 1;
+    }
+
     @Override
     public void write(Map<EntryId, Optional<Entry>> changes, Marks written) throws IOException {
         try {
@@ -296,7 +290,7 @@ final class MvStoreFile implements EntryStore {
     }
 
     private MVStore reopen() {
-        MVStore opened = open();
+        MVStore opened = open(new ChunkFile());
         onDisk(opened);
         marks = marks(opened);
         entries = entries(opened);

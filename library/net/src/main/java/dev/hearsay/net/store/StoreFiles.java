@@ -56,13 +56,13 @@ final class StoreFiles {
             }
             store.abandon();
             requireReadable(file, DiskFault.reading(file), null);
-            return writeAnew(file, sync, kept);
+            return writeAnew(file, sync, kept, !store.lacksOnlyItsEnd(kept));
         } catch (HearsayException e) {
             throw e;
         } catch (RuntimeException | AssertionError e) {
             requireDamage(file, there, e);
             log.warn("state store {}: cannot be opened: {}", file, e.getMessage());
-            return writeAnew(file, sync, new Kept(List.of(), Marks.NONE, 1));
+            return writeAnew(file, sync, new Kept(List.of(), Marks.NONE, 1), true);
         }
     }
 
@@ -132,11 +132,16 @@ final class StoreFiles {
         }
     }
 
-    /** Copies the intact entries to a new file, which replaces the old one. A damaged page cannot be written either. */
-    private static Opened writeAnew(Path file, boolean sync, Kept damaged) {
+    /**
+     * Copies the intact entries to a new file, which replaces the old one. A damaged page cannot be written either.
+     *
+     * @param withEarlier whether to add the entries of an earlier version. A whole version would only regain dropped ones
+     */
+    private static Opened writeAnew(Path file, boolean sync, Kept damaged, boolean withEarlier) {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         try {
-            Kept kept = damaged.with(EarlierVersion.entries(file, fresh));
+            Kept kept = withEarlier ? damaged.with(EarlierVersion.entries(file, fresh)) : damaged;
+            Files.deleteIfExists(fresh);
             createIfMissing(fresh);
             EntryStore copy = new MvStoreFile(fresh, true);
             try {

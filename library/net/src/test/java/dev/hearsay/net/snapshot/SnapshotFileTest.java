@@ -138,6 +138,25 @@ class SnapshotFileTest {
     }
 
     @Test
+    void aCrashAtAnyByteKeepsTheLinesBeforeIt() throws Exception {
+        String whole = "alive: a 10.0.0.1:7946\nalive: b 10.0.0.2:7947\nnot-alive: a\n";
+        List<String> afterLines = List.of("[c]", "[a, c]", "[a, b, c]", "[b, c]");
+        for (int length = 0; length <= whole.length(); length++) {
+            String written = whole.substring(0, length);
+            // A power cut can leave zeros in place of the rest.
+            for (String rest : List.of("", "\0".repeat(whole.length() - length))) {
+                Files.writeString(file, written + rest);
+                SnapshotFile snapshot = SnapshotFile.open(file, false, Thread::new);
+                snapshot.alive("c", B);
+                end(snapshot);
+                int lines = (int) written.chars().filter(each -> each == '\n').count();
+                assertEquals(
+                        afterLines.get(lines), SnapshotFile.members(file, false).toString(), written);
+            }
+        }
+    }
+
+    @Test
     void whatNobodyUnderstandsIsKeptBesideTheNewFile() throws Exception {
         String damaged = "alive: b 10.0.0.2:7947\nal??e: c\nsince Serf 9: 7\n";
         Files.writeString(file, damaged);

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import org.h2.store.fs.FileBase;
 import org.h2.store.fs.FilePath;
 import org.h2.store.fs.FilePathWrapper;
@@ -21,10 +22,13 @@ import org.h2.store.fs.disk.FilePathDisk;
  */
 public final class ForgetfulDisk extends FilePathWrapper {
     private static final int BLOCK = 4096;
+    private static final int SECTOR = 512;
 
     private static final AtomicReference<String> SCHEME = new AtomicReference<>("");
     private static final AtomicReference<byte[]> KEPT = new AtomicReference<>(new byte[0]);
     private static final List<Change> later = new ArrayList<>();
+    private static final AtomicReference<Runnable> CHECK = new AtomicReference<>();
+    private static final AtomicReference<Throwable> FAILURE = new AtomicReference<>();
 
     /** Bytes that were written to a place, or a new length if there are none. */
     private record Change(long at, ByteBuffer bytes) {}
@@ -37,6 +41,8 @@ public final class ForgetfulDisk extends FilePathWrapper {
         SCHEME.set(folder + "/cut");
         KEPT.set(new byte[0]);
         later.clear();
+        CHECK.set(() -> {});
+        FAILURE.set(null);
         FilePath.register(new ForgetfulDisk());
         return folder.resolve("cut:" + name);
     }
@@ -46,26 +52,59 @@ public final class ForgetfulDisk extends FilePathWrapper {
         return later.isEmpty();
     }
 
+    static void afterEachChange(Runnable check) {
+        CHECK.set(check);
+    }
+
+    /** Fails if a check has failed. Thrown during the write, the failure would pass for a fault of the disk. */
+    static void rethrowFailedCheck() {
+        if (FAILURE.get() != null) {
+            throw new AssertionError("between two writes to the file: " + FAILURE.get(), FAILURE.get());
+        }
+    }
+
+    private static void changed(Change change) {
+        later.add(change);
+        try {
+            CHECK.get().run();
+        } catch (RuntimeException | AssertionError e) {
+            FAILURE.compareAndSet(null, e);
+        }
+    }
+
+    /** Returns what is in the file if the process is killed at this moment. */
+    static byte[] afterKill() {
+        return content(Integer.MAX_VALUE, () -> true);
+    }
+
     /** What is on the disk if the power fails at this moment. */
     static byte[] afterPowerCut(Random random) {
-        byte[] content = KEPT.get().clone();
-        int some = random.nextInt(101);
+        int percent = random.nextBoolean() ? random.nextInt(101) : 90 + random.nextInt(10);
+        return content(random.nextBoolean() ? BLOCK : SECTOR, () -> random.nextInt(100) < percent);
+    }
+
+    private static byte[] content(int pieceBytes, BooleanSupplier arrives) {
+        int size = KEPT.get().length;
+        int room = later.stream()
+                .mapToInt(change -> (int) change.at + change.bytes.remaining())
+                .reduce(size, Math::max);
+        byte[] content = Arrays.copyOf(KEPT.get(), room);
         for (Change change : later) {
-            byte[] bytes = new byte[change.bytes.remaining()];
-            change.bytes.duplicate().get(bytes);
-            if (bytes.length == 0) {
-                content = random.nextInt(100) < some ? Arrays.copyOf(content, (int) change.at) : content;
+            int length = change.bytes.remaining();
+            if (length == 0 && arrives.getAsBoolean()) {
+                size = (int) change.at;
+                Arrays.fill(content, size, room, (byte) 0);
             }
-            for (int from = 0; from < bytes.length; from += BLOCK) {
-                if (random.nextInt(100) < some) {
+            for (int from = 0; from < length; from += pieceBytes) {
+                if (arrives.getAsBoolean()) {
                     int at = (int) change.at + from;
-                    int length = Math.min(BLOCK, bytes.length - from);
-                    content = Arrays.copyOf(content, Math.max(content.length, at + length));
-                    System.arraycopy(bytes, from, content, at, length);
+                    int piece = Math.min(pieceBytes, length - from);
+                    change.bytes.get(from, content, at, piece);
+                    size = Math.max(size, at + piece);
                 }
             }
         }
-        return content;
+        return Arrays.copyOf(content, size);
     }
 
     @Override
@@ -94,7 +133,7 @@ public final class ForgetfulDisk extends FilePathWrapper {
         public synchronized int write(ByteBuffer from, long position) throws IOException {
             byte[] bytes = new byte[from.remaining()];
             from.duplicate().get(bytes);
-            later.add(new Change(position, ByteBuffer.wrap(bytes)));
+            changed(new Change(position, ByteBuffer.wrap(bytes)));
             int written = 0;
             while (from.hasRemaining()) {
                 written += file.write(from, position + written);
@@ -115,7 +154,7 @@ public final class ForgetfulDisk extends FilePathWrapper {
 
         @Override
         public FileChannel truncate(long size) throws IOException {
-            later.add(new Change(size, ByteBuffer.allocate(0)));
+            changed(new Change(size, ByteBuffer.allocate(0)));
             file.truncate(size);
             return this;
         }

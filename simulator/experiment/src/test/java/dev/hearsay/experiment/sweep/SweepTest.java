@@ -78,6 +78,26 @@ class SweepTest {
     }
 
     @Test
+    void aKillAtAnyByteKeepsTheRowsBeforeIt() throws Exception {
+        Plan plan = PlanTest.plan("2");
+        finish(plan, dir, 1);
+        Path file = dir.resolve("runs.jsonl");
+        String whole = Files.readString(file);
+        List<Row> rows = RunLog.read(file, plan).rows();
+        for (int length = 0; length <= whole.length(); length++) {
+            Files.writeString(file, whole.substring(0, length));
+            long lines =
+                    whole.chars().limit(length).filter(each -> each == '\n').count();
+            try (RunLog log = RunLog.open(file, plan).log()) {
+                for (Row missing : rows.subList((int) Math.max(0, lines - 1), rows.size())) {
+                    log.append(missing);
+                }
+            }
+            assertEquals(whole, Files.readString(file), "cut at " + length);
+        }
+    }
+
+    @Test
     void aDamagedLineIsNamedAndNothingIsLost() throws Exception {
         Plan plan = PlanTest.plan("4");
         finish(plan, dir, 1);
