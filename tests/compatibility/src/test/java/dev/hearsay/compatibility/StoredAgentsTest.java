@@ -238,6 +238,29 @@ class StoredAgentsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"closed, 127.94.82.1", "killed, 127.94.82.2"})
+    void aDataFolderHasItsRotatedKeyAndFinalModel(String name, String host) throws Exception {
+        Path files = stored("9af08ca4");
+        String formerKey = Base64.getEncoder().encodeToString("fixture key number one, 32 bytes".getBytes(UTF_8));
+        List<String> flags = List.of(
+                "-node=" + name,
+                "-bind=" + host,
+                "-rpc-addr=" + host,
+                "-http-addr=" + host,
+                "-data-dir=" + name,
+                "-encrypt=" + formerKey,
+                "-http-access-file=access.txt",
+                "-join-wait=0s");
+        try (AgentRun agent = new AgentRun(build, files, host, "fixture-token-deploy", flags)) {
+            assertHas("{\"value\": 3}", agent.await("/v1/state/counters/jobs"));
+            assertEquals(Set.of("604387b17a4a5fce"), keys(agent).keySet());
+            byte[] model = Files.readAllBytes(files.resolve(name + "/models/%52un-7.safetensors"));
+            assertEquals(new String(model, UTF_8), agent.get("/v1/models/Run-7/final"));
+            assertHas("{\"expired\": 1}", agent.upload("/v1/state/backup", files.resolve("state.backup")));
+        }
+    }
+
     private static Set<String> names(JsonNode object) {
         return object.properties().stream().map(Map.Entry::getKey).collect(Collectors.toSet());
     }

@@ -94,9 +94,9 @@ class StoredFilesTest {
 
     /** The earlier copy has greater stamps. A correction or a floor makes the later writes win. */
     @ParameterizedTest
-    @CsvSource({"corrected, ahead", "floor, before-floor"})
-    void laterWritesBeatAnEarlierCopyOfTheStore(String later, String earlier) throws Exception {
-        Path folder = scratch.resolve("a9ad00d/clocks");
+    @CsvSource({"a9ad00d, corrected, ahead", "a9ad00d, floor, before-floor", "9af08ca4, floors, future"})
+    void laterWritesBeatAnEarlierCopyOfTheStore(String release, String later, String earlier) throws Exception {
+        Path folder = scratch.resolve(release + "/clocks");
         List<String> expected = Files.readAllLines(folder.resolve(later + ".txt"));
         try (Cluster one = StoredState.open(later, folder.resolve(later + ".db"));
                 Cluster other = StoredState.open(earlier, folder.resolve(earlier + ".db"))) {
