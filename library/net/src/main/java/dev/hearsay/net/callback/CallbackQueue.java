@@ -27,9 +27,14 @@ final class CallbackQueue extends LinkedBlockingQueue<Runnable> {
 
     /** Call it after adding a task. A thread that stops waiting checks as well, so one of the two sees the other. */
     void checkAttended() {
-        if (!isEmpty() && !hasSleepers()) {
+        if (isUnattended()) {
             unattended.run();
         }
+    }
+
+    /** Returns whether tasks wait while all threads are at work. */
+    boolean isUnattended() {
+        return !isEmpty() && !hasSleepers();
     }
 
     /** Has a thread look for tasks, if there are any. */

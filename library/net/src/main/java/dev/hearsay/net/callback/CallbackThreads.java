@@ -2,6 +2,7 @@ package dev.hearsay.net.callback;
 
 import dev.hearsay.core.dissemination.TokenBucket;
 import dev.hearsay.node.callback.BatchingExecutor;
+import dev.hearsay.node.runtime.LogLimit;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.SingleThreadEventExecutor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -16,8 +17,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The library's threads for the application's code, which may block. A thousand short tasks run on {@value #THREADS}
- * threads. If tasks wait and none has begun for {@value #LOOK_NANOS} ns, the pool grows, up to {@value #MAX_THREADS}.
- * So a blocked callback delays the others only briefly. Idle threads end.
+ * threads. While tasks wait, a watching thread looks every {@value #LOOK_NANOS} ns, and adds threads up to
+ * {@value #MAX_THREADS} in two cases:
+ *
+ * <ul>
+ *   <li>No task has begun since the last look. Whatever the threads do, the other tasks must not wait for it.
+ *   <li>Tasks are slow, and more threads would help: the present ones mostly wait, or processors are left.
+ * </ul>
+ *
+ * <p>Tasks are not timed, because reading the clock would slow short ones down. Idle threads end.
  */
 public final class CallbackThreads extends ThreadPoolExecutor {
 
@@ -26,6 +34,12 @@ public final class CallbackThreads extends ThreadPoolExecutor {
 
     public static final int MAX_THREADS = 256;
     static final long LOOK_NANOS = 50_000_000;
+
+    /** How long the rate of tasks is measured before each step of growth. A burst of short tasks ends sooner. */
+    private static final long MEASURE_NANOS = 5_000_000;
+
+    /** A task is slow if it takes longer than a round trip to a nearby database. */
+    private static final long SLOW_TASK_NANOS = 100_000;
 
     /** A loop with more tasks than these is behind: a wake-up does not wait for them. */
     private static final int MAX_TASKS_AHEAD = 64;
@@ -56,6 +70,10 @@ public final class CallbackThreads extends ThreadPoolExecutor {
 
     private final AtomicBoolean watching = new AtomicBoolean();
     private final AtomicLong begun = new AtomicLong();
+    private final Workers workers;
+
+    /** Belongs to the watching thread. */
+    private final LogLimit exhaustedLines = new LogLimit();
 
     /**
      * Makes a pool whose threads start with the first tasks.
@@ -75,6 +93,8 @@ public final class CallbackThreads extends ThreadPoolExecutor {
                 TimeUnit.SECONDS,
                 new CallbackQueue(LOOKS_ASLEEP * lookNanos),
                 threads);
+        this.workers = new Workers(threads);
+        setThreadFactory(workers);
         this.name = name;
         this.lookNanos = lookNanos;
         this.watcher = new ThreadPoolExecutor(
@@ -223,8 +243,26 @@ public final class CallbackThreads extends ThreadPoolExecutor {
                 } else {
                     grow();
                 }
+            } else {
+                growForSlowTasks();
             }
         } while (!getQueue().isEmpty() || !mayEnd(begun.get() - before));
+    }
+
+    private void growForSlowTasks() {
+        while (queue().isUnattended() && tasksAreSlow() && queue().isUnattended() && workers.wouldGainByMore()) {
+            if (!grow()) {
+                return;
+            }
+        }
+    }
+
+    /** All threads are at work, so a task takes their time divided by the tasks that begin (Little's law). */
+    private boolean tasksAreSlow() {
+        long before = begun.get();
+        long start = System.nanoTime();
+        LockSupport.parkNanos(MEASURE_NANOS);
+        return (System.nanoTime() - start) * getPoolSize() > (begun.get() - before) * SLOW_TASK_NANOS;
     }
 
     /**
@@ -243,21 +281,20 @@ public final class CallbackThreads extends ThreadPoolExecutor {
         return getQueue().isEmpty() || !watching.compareAndSet(false, true);
     }
 
-    /**
-     * Grows the pool by half, so that it reaches its bound in about half a second. Threads start only for waiting
-     * tasks.
-     */
-    private void grow() {
+    /** Grows the pool by half, or returns false at its bound. Threads start only for waiting tasks. */
+    private boolean grow() {
         int threads = getPoolSize();
         int more = Math.min(threads + Math.max(1, threads / 2), MAX_THREADS);
         if (more > threads) {
             setCorePoolSize(more);
-        } else if (threads == MAX_THREADS) {
+        } else if (exhaustedLines.pass(System.nanoTime())) {
             log.warn(
-                    "all {} threads named {}-... are blocked inside callbacks of applications, and {} tasks wait for one",
+                    "all {} threads named {}-... are blocked inside callbacks of applications, and {} tasks wait for one{}",
                     threads,
                     name,
-                    getQueue().size());
+                    getQueue().size(),
+                    exhaustedLines.takeHeldBack());
         }
+        return more > threads;
     }
 }

@@ -1,6 +1,7 @@
 package dev.hearsay.net.callback;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.net.Await;
@@ -8,13 +9,19 @@ import dev.hearsay.node.callback.BatchingExecutor;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -97,6 +104,37 @@ class CallbackThreadsTest {
         assertTrue(done.await(20, TimeUnit.SECONDS));
         // On a machine that stands still for a while, some are added.
         assertTrue(threads.getLargestPoolSize() <= 16, threads::toString);
+    }
+
+    @Test
+    void tasks_that_wait_briefly_for_a_lock_get_a_thread_each() throws Exception {
+        assertFiftyRunAtOnce(() -> new CountDownLatch(1).await(10, TimeUnit.MILLISECONDS));
+    }
+
+    @Test
+    void tasks_that_wait_briefly_for_a_socket_get_a_thread_each() throws Exception {
+        assertFiftyRunAtOnce(() -> {
+            try (DatagramSocket silent = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
+                silent.setSoTimeout(10);
+                return assertThrows(
+                        SocketTimeoutException.class, () -> silent.receive(new DatagramPacket(new byte[1], 1)));
+            }
+        });
+    }
+
+    private void assertFiftyRunAtOnce(Callable<?> wait) throws Exception {
+        AtomicInteger running = new AtomicInteger();
+        CountDownLatch reached = new CountDownLatch(1);
+        for (int i = 0; i < 20_000; i++) {
+            var unused = threads.submit(() -> {
+                if (running.incrementAndGet() == 50) {
+                    reached.countDown();
+                }
+                wait.call();
+                return running.decrementAndGet();
+            });
+        }
+        assertTrue(reached.await(20, TimeUnit.SECONDS), threads::toString);
     }
 
     @Test
