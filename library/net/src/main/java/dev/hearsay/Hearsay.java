@@ -10,6 +10,7 @@ import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.api.service.Prefer;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Bytes;
@@ -25,10 +26,10 @@ import dev.hearsay.net.NetMemberlist;
 import dev.hearsay.net.NodeSettings;
 import dev.hearsay.net.host.EnvironmentVariable;
 import dev.hearsay.net.host.HostName;
+import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.text.DatacenterName;
 import dev.hearsay.node.text.HostPort;
-import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.GossipKey;
 import dev.hearsay.wire.Keyring;
 import dev.hearsay.wire.Tags;
@@ -511,6 +512,12 @@ public final class Hearsay {
             return this;
         }
 
+        /** Surrounds the node's requests and handlers, for tracing. It replaces an earlier one. Default: none. */
+        public Builder interceptor(RequestInterceptor value) {
+            settings.interceptor = requireNonNull(value, "value is null");
+            return this;
+        }
+
         /**
          * The threads that the node runs on. Default: a runtime that all nodes of the JVM share, and that ends with the
          * last of them.
@@ -538,7 +545,8 @@ public final class Hearsay {
                         + ": must not be set for a node that takes no part in shared state");
             }
             NodeSettings node = settings(Versions.SERF);
-            Bytes meta = node.voters.announce(node.name, Tags.encode(tags, Capability.ours(node.config, node.state)));
+            Bytes meta = node.voters.announce(
+                    node.name, Tags.encode(tags, NodeSetup.capabilities(node.config, node.state, node.interceptor)));
             node.meta = Trailer.announceDatacenter(
                     node.transport == TransportMode.UDP ? meta : Trailer.announceTcp(meta), node.datacenter);
             node.meta = Trailer.announceProcess(node.meta, new SecureRandom().nextInt());
@@ -572,6 +580,10 @@ public final class Hearsay {
             if (prefer != Prefer.NONE) {
                 throw new IllegalArgumentException(
                         "prefer is " + prefer + ": must be NONE on bare memberlist, which has no services");
+            }
+            if (settings.interceptor != null) {
+                throw new IllegalArgumentException(
+                        "interceptor is set: must not be set on bare memberlist, which has no requests");
             }
             if (transport == TransportMode.MIXED) {
                 throw new IllegalArgumentException(

@@ -86,6 +86,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.serf,
                 settings.state,
                 settings.messages,
+                settings.interceptor,
                 settings.voters,
                 settings.datacenter,
                 settings.transport != TransportMode.UDP,

@@ -5,6 +5,7 @@ import dev.hearsay.api.Admission;
 import dev.hearsay.api.Delegate;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.SerfConfig;
@@ -71,6 +72,8 @@ public final class NodeSettings implements Cloneable {
 
     /** For callbacks; null: the runtime's. */
     public @Nullable Executor executor;
+
+    public @Nullable RequestInterceptor interceptor;
     /** Null: the one all nodes of the JVM share. */
     public @Nullable HearsayRuntime runtime;
 

@@ -11,6 +11,7 @@ import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Frame.Kind;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.request.Interception;
 import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
@@ -40,6 +41,7 @@ final class FeatureList {
         Features all = new Features(node);
         all.add(LinkFeature.class, context -> new LinkFeature(links(context.loop(), context.setup(), dialer, all)));
         all.add(NodeSharedState.class, context -> new NodeSharedState(context, store, stats));
+        all.add(Interception.class, Interception::new);
         all.add(Requests.class, context -> all.withHandlers(new Requests(context)))
                 .receives(requests -> requests, Kind.CALL, Kind.BULK_CALL, Kind.MESSAGE);
         all.add(NodeServices.class, context -> new NodeServices(context, checks.get()))

@@ -36,12 +36,16 @@ public enum Capability {
     LINKS("links"),
 
     /** It votes on claims, and on leases if it is a voter. */
-    LEASES("leases");
+    LEASES("leases"),
+
+    /** It reads the headers of requests. Only a node with an interceptor announces it. */
+    REQUEST_HEADERS("request-headers");
 
     private static final Set<Capability> OURS =
-            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS)));
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(HEARTBEATS, REQUEST_HEADERS)));
 
-    private static final Set<Capability> WITH_HEARTBEATS = Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
+    private static final Set<Capability> WITH_HEARTBEATS =
+            Collections.unmodifiableSet(EnumSet.complementOf(EnumSet.of(REQUEST_HEADERS)));
 
     private final String text;
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** Capabilities behind the tags in a member's metadata. */
 class TrailerTest {
-    private static final Set<Capability> ALL = EnumSet.allOf(Capability.class);
+    private static final Set<Capability> ALL = EnumSet.range(Capability.EXTENSION_FRAMES, Capability.LEASES);
     private static final String WEB = "ff81a4726f6c65a3776562";
     private static final String FRAMES = "48530101ff";
 
@@ -35,6 +35,13 @@ class TrailerTest {
     }
 
     @Test
+    void only_a_member_that_reads_headers_needs_a_second_byte() {
+        Set<Capability> nine = EnumSet.range(Capability.EXTENSION_FRAMES, Capability.REQUEST_HEADERS);
+        assertEquals("ff80" + "48530102ff01", Tags.encode(Map.of(), nine).toString());
+        assertEquals(new Trailer(nine, 0), decode(WEB + "48530102ff01"));
+    }
+
+    @Test
     void metadata_without_a_trailer_announces_nothing() {
         for (String meta : List.of("", "ff", "ff80", "ffc0", WEB, "ff81a161", "776562", "4853010101", "ffdfffffffff")) {
             assertEquals(new Trailer(Set.of(), 0), decode(meta), meta);
@@ -43,8 +50,8 @@ class TrailerTest {
 
     @Test
     void longer_sets_and_bits_without_a_meaning_here_are_ignored() {
-        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "ffffffff"));
-        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0081"));
+        assertEquals(new Trailer(ALL, 0), decode(WEB + "48530104" + "fffeffff"));
+        assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530102" + "0082"));
         assertEquals(new Trailer(Set.of(), 0), decode(WEB + "48530100"));
     }
 

@@ -1,5 +1,7 @@
 package dev.hearsay.api.message;
 
+import java.util.Map;
+
 /**
  * A request or one-way message, as its handler sees it. Thread-safe.
  *
@@ -17,4 +19,9 @@ public interface Request<Q> {
 
     /** Returns whether the sender has cancelled, timed out or lost its connection. Long work should check this. */
     boolean isCancelled();
+
+    /** Returns the immutable headers from the sender's {@link RequestInterceptor}. They are empty unless both members have one. */
+    default Map<String, String> headers() {
+        return Map.of();
+    }
 }

@@ -2,6 +2,7 @@ package dev.hearsay.node.feature;
 
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.message.MessageConfig;
+import dev.hearsay.api.message.RequestInterceptor;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.Node;
@@ -13,7 +14,9 @@ import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.wire.Capability;
 import dev.hearsay.wire.Tags;
 import dev.hearsay.wire.Trailer;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param serf the limits of Serf's layer; ignored on bare memberlist
  * @param state whether and how state is shared; ignored on bare memberlist
  * @param messages the limits of requests and links
+ * @param interceptor surrounds requests; null for none
  * @param voters who votes on leases
  * @param datacenter the name that the node announces; empty for none
  * @param tcp whether the node announces the TCP transport
@@ -41,6 +45,7 @@ public record NodeSetup(
         SerfConfig serf,
         StateConfig state,
         MessageConfig messages,
+        @Nullable RequestInterceptor interceptor,
         Voters voters,
         String datacenter,
         boolean tcp,
@@ -55,8 +60,18 @@ public record NodeSetup(
      * @throws IllegalArgumentException if they do not fit
      */
     public Bytes meta(Map<String, String> tags) {
-        Bytes meta = voters.announce(name, Tags.encode(tags, Capability.ours(config, state)));
+        Bytes meta = voters.announce(name, Tags.encode(tags, capabilities(config, state, interceptor)));
         return Trailer.announceDatacenter(tcp ? Trailer.announceTcp(meta) : meta, datacenter);
+    }
+
+    /** Returns what a node with these settings announces. */
+    public static Set<Capability> capabilities(
+            Config config, StateConfig state, @Nullable RequestInterceptor interceptor) {
+        Set<Capability> all = EnumSet.copyOf(Capability.ours(config, state));
+        if (interceptor != null) {
+            all.add(Capability.REQUEST_HEADERS);
+        }
+        return all;
     }
 
     /** Returns the metadata with the id of the node's process, if there is room. Bare metadata stays as it is. */

@@ -28,7 +28,7 @@ public final class Chunks {
     }
 
     /** Reads a length of two bytes, and so many bytes. */
-    static byte[] field(ByteBuffer chunk) {
+    public static byte[] field(ByteBuffer chunk) {
         byte[] bytes = new byte[Short.toUnsignedInt(chunk.getShort())];
         chunk.get(bytes);
         return bytes;

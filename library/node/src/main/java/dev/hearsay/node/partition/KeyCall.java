@@ -10,6 +10,7 @@ import dev.hearsay.api.partition.KeyRequest;
 import dev.hearsay.node.callback.Promises;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -77,6 +78,11 @@ record KeyCall(String key, String name, byte[] payload) {
         @Override
         public String from() {
             return carrier.from();
+        }
+
+        @Override
+        public Map<String, String> headers() {
+            return carrier.headers();
         }
 
         @Override

@@ -12,9 +12,12 @@ import dev.hearsay.api.message.RequestTimeoutException;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.node.request.Interception;
+import dev.hearsay.node.request.Requests;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,9 +55,12 @@ final class KeyRequests {
         byte[] bytes = requireNonNull(type.request().encode(payload), "the codec returned null");
         checkSize("key", key.getBytes(UTF_8).length, Texts.MAX_BYTES);
         checkSize("payload", bytes.length, Partitions.MAX_STATE_BYTES);
-        Search<R> search = new Search<>(map.get().partition(key), type, new KeyCall(key, type.name(), bytes).encode());
-        host.loop().execute(search::askOwner);
-        return search.result;
+        byte[] body = new KeyCall(key, type.name(), bytes).encode();
+        return host.context().feature(Interception.class).send(type.name(), headers -> {
+            Search<R> search = new Search<>(map.get().partition(key), type, headers, body);
+            host.loop().execute(search::askOwner);
+            return search.result;
+        });
     }
 
     private static void checkSize(String what, int bytes, int most) {
@@ -66,6 +72,7 @@ final class KeyRequests {
     private final class Search<R> {
         final int partition;
         final RequestType<?, R> type;
+        final Map<String, String> headers;
         final byte[] body;
         final Duration timeout;
         final long deadline;
@@ -76,9 +83,10 @@ final class KeyRequests {
         long retryNanos = FIRST_RETRY_NANOS;
         boolean counted;
 
-        Search(int partition, RequestType<?, R> type, byte[] body) {
+        Search(int partition, RequestType<?, R> type, Map<String, String> headers, byte[] body) {
             this.partition = partition;
             this.type = type;
+            this.headers = headers;
             this.body = body;
             this.timeout =
                     Objects.requireNonNullElse(type.timeout(), host.messages().timeout());
@@ -101,7 +109,8 @@ final class KeyRequests {
             }
             Duration left = Duration.ofNanos(Math.max(1, deadline - host.loop().nanoTime()));
             CompletableFuture<byte[]> sent = host.context()
-                    .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), body);
+                    .feature(Requests.class)
+                    .request(member, RequestType.of(KeyCall.REQUEST + handover).withTimeout(left), headers, body);
             attempt = sent;
             var unused = host.onLoop(sent).whenComplete((reply, failure) -> {
                 if (failure == null) {

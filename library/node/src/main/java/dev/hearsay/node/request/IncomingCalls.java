@@ -72,7 +72,7 @@ final class IncomingCalls {
             return;
         }
         Sequence sequence = head.type() == CallHead.Type.MESSAGE ? new Sequence(link.member(), head.text()) : null;
-        Call<?, ?> call = new Call<>(key, handler, body, sequence);
+        Call<?, ?> call = new Call<>(key, handler, head.headers(), body, sequence);
         if (unanswered.put(key, call) == null) {
             link.owe(1);
         }
@@ -129,6 +129,7 @@ final class IncomingCalls {
     private final class Call<Q, R> implements Request<Q>, SerialQueue.Task {
         private final Key key;
         private final Handler<Q, R> handler;
+        private final Map<String, String> headers;
         private final byte[] body;
 
         /** Null for a request. */
@@ -141,9 +142,10 @@ final class IncomingCalls {
         private boolean released;
         private volatile boolean cancelled;
 
-        Call(Key key, Handler<Q, R> handler, byte[] body, @Nullable Sequence sequence) {
+        Call(Key key, Handler<Q, R> handler, Map<String, String> headers, byte[] body, @Nullable Sequence sequence) {
             this.key = key;
             this.handler = handler;
+            this.headers = headers;
             this.body = body;
             this.sequence = sequence;
         }
@@ -156,6 +158,11 @@ final class IncomingCalls {
         @Override
         public Q payload() {
             return requireNonNull(payload, "the codec returned null");
+        }
+
+        @Override
+        public Map<String, String> headers() {
+            return headers;
         }
 
         @Override

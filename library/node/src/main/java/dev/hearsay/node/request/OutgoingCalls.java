@@ -53,8 +53,9 @@ final class OutgoingCalls {
     }
 
     /** Sends a request, or a message if there is no codec for a reply. Any thread. */
-    <R> CompletableFuture<R> start(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> reply) {
-        Call<R> call = new Call<>(member, type, body, reply);
+    <R> CompletableFuture<R> start(
+            String member, RequestType<?, ?> type, Map<String, String> headers, byte[] body, @Nullable Codec<R> reply) {
+        Call<R> call = new Call<>(member, type, headers, body, reply);
         String bound = inFlight.acquire(member, body.length);
         if (bound != null) {
             links.counters.add(LinkCount.REQUESTS_OUT, 1);
@@ -150,13 +151,18 @@ final class OutgoingCalls {
         /** Set while an answer is due. */
         @Nullable Link link;
 
-        Call(String member, RequestType<?, ?> type, byte[] body, @Nullable Codec<R> codec) {
+        Call(
+                String member,
+                RequestType<?, ?> type,
+                Map<String, String> headers,
+                byte[] body,
+                @Nullable Codec<R> codec) {
             this.member = member;
             this.name = type.name();
             this.timeout = type.timeout() == null ? links.config.timeout() : type.timeout();
             this.deadline = loop.nanoTime() + timeout.toNanos();
-            this.frame =
-                    new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name).frame(body);
+            this.frame = new CallHead(codec == null ? CallHead.Type.MESSAGE : CallHead.Type.REQUEST, id, name, headers)
+                    .frame(body);
             this.codec = codec;
             this.result = promises.make(() -> {
                 release();

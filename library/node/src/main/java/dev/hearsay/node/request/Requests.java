@@ -13,6 +13,7 @@ import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -21,12 +22,14 @@ public final class Requests implements Feature, Links.Receiver {
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
 
     private final Links links;
+    private final Interception interception;
     private final OutgoingCalls outgoing;
     private final IncomingCalls incoming;
 
     /** Starts nothing. Any thread. */
     public Requests(FeatureContext context) {
         this.links = context.links();
+        this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, context.promises(), this);
         this.incoming = new IncomingCalls(links, context.callbacks());
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
@@ -34,17 +37,28 @@ public final class Requests implements Feature, Links.Receiver {
 
     /** See {@link Cluster#request}. Any thread. */
     public <Q, R> CompletableFuture<R> request(String member, RequestType<Q, R> type, Q payload) {
-        return outgoing.start(member, type, encode("payload", type.request(), payload), type.reply());
+        return interception.send(type.name(), headers -> request(member, type, headers, payload));
+    }
+
+    /** Sends a request that has passed the {@link Interception}. Any thread. */
+    public <Q, R> CompletableFuture<R> request(
+            String member, RequestType<Q, R> type, Map<String, String> headers, Q payload) {
+        byte[] body = encode("payload", type.request(), payload);
+        return outgoing.start(member, type, interception.headersFor(member, headers), body, type.reply());
     }
 
     /** See {@link Cluster#send}. Any thread. */
     public <Q> CompletableFuture<Void> send(String member, RequestType<Q, ?> type, Q payload) {
-        return outgoing.start(member, type, encode("payload", type.request(), payload), null);
+        byte[] body = encode("payload", type.request(), payload);
+        return interception.send(
+                type.name(),
+                headers -> outgoing.start(member, type, interception.headersFor(member, headers), body, null));
     }
 
     /** See {@link Cluster#onRequestAsync}. Any thread. */
     public <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        return incoming.register(type, handler);
+        return incoming.register(
+                type, request -> interception.handle(type.name(), request, () -> handler.handle(request)));
     }
 
     @Override

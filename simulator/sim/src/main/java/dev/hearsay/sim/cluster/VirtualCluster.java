@@ -87,6 +87,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.serf(),
                 settings.state(),
                 settings.messages(),
+                null,
                 settings.voters().apply(node.index()),
                 "",
                 false,

@@ -1,0 +1,65 @@
+package dev.hearsay.node.request;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hearsay.api.message.RequestInterceptor;
+import dev.hearsay.node.link.Chunks;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The headers of a request on the wire: a count, then names and values, each behind its length. Numbers have two bytes. */
+final class Headers {
+    private Headers() {}
+
+    /** Returns the smallest headers that fit the limit together, so that large baggage does not displace a trace's id. */
+    static Map<String, String> limit(Map<String, String> headers) {
+        List<Map.Entry<String, String>> bySize = new ArrayList<>(headers.entrySet());
+        bySize.sort(Comparator.comparingInt(Headers::size).thenComparing(Map.Entry::getKey));
+        Map<String, String> kept = new LinkedHashMap<>();
+        int room = RequestInterceptor.MAX_HEADER_BYTES;
+        for (Map.Entry<String, String> header : bySize) {
+            room -= size(header);
+            if (room < 0) {
+                break;
+            }
+            kept.put(header.getKey(), header.getValue());
+        }
+        return kept;
+    }
+
+    static byte[] encode(Map<String, String> headers) {
+        ByteBuffer out = ByteBuffer.allocate(Short.BYTES
+                + headers.entrySet().stream().mapToInt(Headers::size).sum());
+        out.putShort((short) headers.size());
+        headers.forEach((name, value) -> {
+            write(out, name);
+            write(out, value);
+        });
+        return out.array();
+    }
+
+    static Map<String, String> decode(ByteBuffer in) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
+            headers.put(new String(Chunks.field(in), UTF_8), new String(Chunks.field(in), UTF_8));
+        }
+        // A call keeps them while it waits, and only its body counts against the node's limits.
+        return Collections.unmodifiableMap(limit(headers));
+    }
+
+    private static void write(ByteBuffer out, String text) {
+        byte[] bytes = text.getBytes(UTF_8);
+        out.putShort((short) bytes.length).put(bytes);
+    }
+
+    private static int size(Map.Entry<String, String> header) {
+        return 2 * Short.BYTES
+                + header.getKey().getBytes(UTF_8).length
+                + header.getValue().getBytes(UTF_8).length;
+    }
+}
