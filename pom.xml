@@ -170,9 +170,8 @@
       -Xep:EnumOrdinal:OFF
       -Xep:StringSplitter:OFF
       -Xep:VoidUsed:OFF</errorprone.checks>
-    <!-- They take most of the compiler's time and change nothing in its result: -Dcompiler.checks=-g builds without them. -->
-    <compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hearsay</compiler.checks>
-    <!-- The profile "full" checks the tests' sources, too. -->
+    <!-- Placeholders, which the profile "analysis" replaces. -->
+    <compiler.checks>-g</compiler.checks>
     <test.compiler.checks>-g</test.compiler.checks>
   </properties>
 
@@ -452,18 +451,6 @@
               <arg>-XDstringConcat=${string.concat}</arg>
               <arg>${compiler.checks}</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${errorprone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
           <executions>
             <execution>
@@ -726,7 +713,6 @@
       <properties>
         <excludedGroups/>
         <hearsay.seeds>200</hearsay.seeds>
-        <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
       </properties>
       <build>
         <plugins>
@@ -862,17 +848,37 @@
         </plugins>
       </build>
     </profile>
+    <!-- For .ci/check analysis. Error Prone and NullAway see only what is compiled, so that step cleans first. -->
     <profile>
-      <id>without-compiler-checks</id>
-      <activation>
-        <property>
-          <name>compiler.checks</name>
-          <value>-g</value>
-        </property>
-      </activation>
+      <id>analysis</id>
       <properties>
-        <test.compiler.checks>-g</test.compiler.checks>
+        <compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.hearsay</compiler.checks>
+        <test.compiler.checks>-Xplugin:ErrorProne ${errorprone.checks} -Xep:NullAway:OFF</test.compiler.checks>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>${errorprone.version}</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>${nullaway.version}</version>
+                  </path>
+                </annotationProcessorPaths>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
     <profile>
       <id>jdk-21-or-newer</id>
