@@ -4,6 +4,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.lease.NodeLeases;
@@ -49,6 +50,7 @@ final class FeatureList {
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodePool.class, context -> new NodePool(context, joins));
         all.add(LoopTime.class, LoopTime::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, version))

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.Keys;
+import dev.hearsay.api.Lifecycle.Phase;
 import dev.hearsay.api.QueryListener;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.QueryResult;
@@ -24,6 +25,7 @@ import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.callback.RejectedCalls;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.join.Joins;
 import dev.hearsay.node.join.Seed;
@@ -68,6 +70,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     private final SerfLayer serf;
     private final Members members;
+    private final NodeLifecycle lifecycle;
     private final Joins joins;
     private final Features features;
     private final NodeSharedState state;
@@ -109,6 +112,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
+        this.lifecycle = new NodeLifecycle(callbacks);
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
         this.joins = new Joins(setup, driver, promises, this::resolve, this::callSeedSource);
@@ -396,6 +400,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         }
 
         @Override
+        public NodeLifecycle lifecycle() {
+            return lifecycle;
+        }
+
+        @Override
         public boolean joining() {
             return joins.underWay();
         }
@@ -462,6 +471,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         public void onStopped(@Nullable Throwable cause) {
             shutdown.onStopped();
             joins.stop();
+            lifecycle.depart(Phase.GONE);
             if (cause != null) {
                 driver.conditions()
                         .raiseQuietly(ConditionKind.BROKEN, String.valueOf(cause.getMessage()), "restart the process");

@@ -58,6 +58,9 @@ public interface FeatureContext {
     /** Returns a feature, or null if it has not started. */
     <F> @Nullable F started(Class<F> type);
 
+    /** Returns the member's life cycle. */
+    NodeLifecycle lifecycle();
+
     /** Returns whether a join is under way, so that the node may not have met the cluster yet. */
     boolean joining();
 

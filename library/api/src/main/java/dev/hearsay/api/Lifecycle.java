@@ -1,0 +1,56 @@
+package dev.hearsay.api;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.api.Cluster.Subscription;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Where a member stands between its start and its end. Any thread may call any method; none blocks. */
+public interface Lifecycle {
+    /** The phases, in the order in which a member passes them. It may skip some. */
+    enum Phase {
+        /** It looks for a member that is ready. */
+        SEARCHING,
+        /** It fetches the shared state. */
+        FETCHING,
+        /** It has caught up with the pool, or has founded it. */
+        READY,
+        /** It refuses new calls, finishes running work and hands its partitions over. It still takes writes. */
+        DRAINING,
+        /** It refuses writes, hands the shared state off and says goodbye. */
+        HANDING_OFF,
+        /** It has said goodbye, or has stopped. */
+        GONE;
+
+        /** Returns whether this phase comes before {@link #READY}. */
+        public boolean arriving() {
+            return compareTo(READY) < 0;
+        }
+
+        /** Returns whether this phase comes after {@link #READY}. */
+        public boolean departing() {
+            return compareTo(READY) > 0;
+        }
+
+        /** Returns the name that metrics and JSON use, such as {@code handing_off}. */
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * Returns the life cycle of a node.
+     *
+     * @throws UnsupportedOperationException if the cluster is a wrapper that does not forward {@link Cluster#feature}
+     */
+    static Lifecycle of(Cluster cluster) {
+        return requireNonNull(cluster, "cluster is null").feature(Lifecycle.class);
+    }
+
+    /** Returns the present phase. */
+    Phase phase();
+
+    /** Calls the listener with the present phase and then with each change, in order, where listeners run. */
+    Subscription watch(Consumer<? super Phase> listener);
+}
