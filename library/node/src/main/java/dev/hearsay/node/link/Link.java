@@ -8,6 +8,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.runtime.ApiConversion;
+import dev.hearsay.wire.Trailer;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -68,6 +69,9 @@ public final class Link {
 
     /** The member's one-way messages have moved on to a later link. */
     private boolean superseded;
+
+    /** The member has failed, left or announced a restart since this link began. */
+    private boolean listedAbsent;
 
     Link(Links links) {
         this.links = links;
@@ -191,7 +195,7 @@ public final class Link {
                 enter(Phase.OPEN);
                 links.onAdmitted(this);
             }
-        } else if (known == null || known.claimed() == MemberState.DEAD) {
+        } else if (known == null || (known.claimed() == MemberState.DEAD && !isOpen())) {
             fail("it has failed");
         } else if (!known.address().equals(requireNonNull(address))) {
             fail("it has moved to " + known.address());
@@ -202,7 +206,29 @@ public final class Link {
             if (isOpen()) {
                 links.stopSendingOn(this);
             }
+        } else {
+            listedAbsent = absence(known) != null;
+            if (known.claimed() == MemberState.DEAD) {
+                // It may only be paused, so open calls go on until the link itself finds it silent.
+                liveness.probe();
+            }
         }
+    }
+
+    /** Returns why the member list forbids new calls on this link, or null if it does not. */
+    @Nullable String absence() {
+        Member known = listedAbsent ? links.loop.member(member) : null;
+        String reason = known == null ? null : absence(known);
+        listedAbsent = reason != null;
+        return reason;
+    }
+
+    private static @Nullable String absence(Member known) {
+        return switch (known.claimed()) {
+            case DEAD -> "it has failed";
+            case LEFT -> "it has left";
+            case ALIVE, SUSPECT -> Trailer.decode(known.meta()).restartSeconds() > 0 ? "it is restarting" : null;
+        };
     }
 
     boolean mayRetire() {

@@ -85,7 +85,14 @@ public final class Links {
      */
     public Link to(String member) {
         Link link = sending.get(member);
-        return link != null ? link : open(member, addressOf(member), sending);
+        if (link == null) {
+            return open(member, addressOf(member), sending);
+        }
+        String absence = link.absence();
+        if (absence != null) {
+            throw unreachable(member, absence);
+        }
+        return link;
     }
 
     /**
@@ -94,10 +101,10 @@ public final class Links {
      */
     public Link toLastAddress(String member) {
         Member known = loop.member(member);
-        if (known == null || known.claimed().live() || loop.stopped() || sending.containsKey(member)) {
+        if (known == null || known.claimed().live() || loop.stopped()) {
             return to(member);
         }
-        Link link = insisting.get(member);
+        Link link = sending.getOrDefault(member, insisting.get(member));
         return link != null ? link : open(member, linkAddress(known), insisting);
     }
 
@@ -243,7 +250,10 @@ public final class Links {
 
     /** A member dials only when it has no link to send on, so it may have aborted the earlier one unheard. */
     void onAdmitted(Link link) {
-        sending.merge(link.member(), link, (earlier, later) -> earlier.drained() ? later : earlier);
+        sending.merge(
+                link.member(),
+                link,
+                (earlier, later) -> earlier.drained() || earlier.absence() != null ? later : earlier);
     }
 
     void onWritable(Link link) {

@@ -74,6 +74,14 @@ final class Liveness {
         return bytesSincePing == 0 && !pinging();
     }
 
+    /** Finds out whether an open link works, even if it is idle. */
+    void probe() {
+        if (!pinging()) {
+            ping();
+            watch();
+        }
+    }
+
     /** Starts the timer if answers are due. */
     void watch() {
         if (cancelTimer == null && link.isOpen() && (pinging() || needsPing())) {
