@@ -111,7 +111,7 @@ public abstract class ClusterFacade implements Cluster {
     public <Q, R> Subscription onRequestAsync(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
         requireNonNull(type, "type is null");
         requireNonNull(handler, "handler is null");
-        return requests().register(type, handler);
+        return requests().registerUntilLeave(type, handler);
     }
 
     @Override

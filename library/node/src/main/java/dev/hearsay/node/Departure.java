@@ -3,59 +3,177 @@ package dev.hearsay.node;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster.Subscription;
+import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.node.callback.RunningWork;
+import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
+import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.wire.Trailer;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Takes the steps of a leave in order: features hand over, shared state is handed off, and the node says goodbye. Any thread. */
-final class Departure {
+/**
+ * Takes a member out of its pool, so that it finishes or hands on whatever it has accepted. Every way to leave takes the
+ * same {@linkplain Step steps}, and callers differ only in how far they go and in their goodbye.
+ *
+ * <p>A step {@linkplain #begin begins}, and ends when it {@linkplain #isDone is done}. At its deadline it is
+ * {@linkplain #abandon abandoned}. The application's threads report nothing to the loop, which would cost each callback
+ * time, so a step that waits for them is polled. Private methods run on the loop, others on any thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // The second future of a thenRun is of no use to anybody.
+final class Departure implements GracefulLeave, Feature {
+    private static final Logger log = LoggerFactory.getLogger(Departure.class);
+
+    /** How long handlers, listeners and jobs may take. Kubernetes and Spring allow as much by default. */
+    private static final long WORK_NANOS = 30_000_000_000L;
+
+    /** Work that gets no thread for so long is taken to need the one that waits for the leave. A guess. */
+    private static final long QUEUED_NANOS = 1_000_000_000;
+
+    private static final long POLL_NANOS = 10_000_000;
+
+    /** The steps, in their order. */
+    enum Step {
+        /** Withdraws services, refuses new calls, and interrupts jobs. */
+        WITHDRAW,
+        /** Waits for handlers, listeners and jobs, which may still use partitions. */
+        FINISH_WORK,
+        /** Serves partitions until others have taken them. */
+        HAND_OVER,
+        /** Stops topics, which a partition's holder needs to the end. Waits for the listeners that have run since. */
+        FINISH_LISTENERS,
+        /** Runs the actions of {@code beforeLeave}. */
+        LAST_WRITES,
+        /** Refuses writes, and waits until a member that stays has the shared state. */
+        HAND_OFF,
+        /** Tells the others. */
+        GOODBYE
+    }
+
+    /** A caller, who goes on when a step has ended. */
+    private record Waiter(Step after, Runnable action) {}
+
     private final FeatureContext context;
+    private final NodeLoop loop;
     private final Features features;
-    private final Shutdown shutdown;
+    private final RunningWork work;
     private final Runnable onLeave;
     private final List<Runnable> beforeLeave = new CopyOnWriteArrayList<>();
+    private volatile LeaveBudget budget = LeaveBudget.NONE;
 
-    Departure(FeatureContext context, Features features, Shutdown shutdown, Runnable onLeave) {
+    private final List<Waiter> waiters = new ArrayList<>();
+    private final Map<String, Integer> abandoned = new LinkedHashMap<>();
+    private LeaveBudget closeBudget = LeaveBudget.NONE;
+    private long workNanos = WORK_NANOS;
+    private Step step = Step.WITHDRAW;
+    private boolean stepEnded;
+    private Runnable cancelPoll = () -> {};
+
+    /** The leave's clock, which runs only while somebody waits, and the loop's time at its last reading. */
+    private long elapsed;
+
+    private long readAt;
+    private long stepBegan;
+
+    // What the steps wait for.
+    private RunningWork.Snapshot running;
+    private long lastActive;
+    private CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
+    private boolean handedOff;
+    private boolean saidGoodbye;
+
+    Departure(FeatureContext context, Features features, Runnable onLeave) {
         this.context = context;
+        this.loop = context.loop();
         this.features = features;
-        this.shutdown = shutdown;
+        this.work = context.callbacks().work();
+        this.running = work.snapshot();
         this.onLeave = onLeave;
     }
 
+    // ---- the ways to leave
+
     CompletableFuture<Void> leave() {
-        CompletableFuture<Void> result = context.promises().make();
-        shutdown.whenLeft(() -> context.promises().complete(result, null));
-        context.loop().command(() -> handOverAndLeave(Long.MAX_VALUE));
-        return result;
+        return call(Step.GOODBYE, () -> after(Step.HAND_OFF, this::sayGoodbye));
     }
 
     CompletableFuture<Void> announceRestart(Duration within) {
         int seconds = restartSeconds(within);
         CompletableFuture<Void> result = context.promises().make();
-        if (!context.loop().wire().serf()) {
+        if (!loop.wire().serf()) {
             context.promises()
                     .fail(
                             result,
                             new IllegalStateException("a restart cannot be announced on bare memberlist: use leave"));
             return result;
         }
-        shutdown.whenLeft(() -> context.promises().complete(result, null));
-        context.loop()
-                .command(() -> prepareGoodbye(() -> {
-                    boolean said = context.promises()
-                            .attempt(
-                                    result,
-                                    (node, now, out) -> node.updateMeta(
-                                            Trailer.announceRestart(node.self().meta(), seconds), now, out));
-                    if (said) {
-                        context.loop().publish();
-                    }
-                }));
+        work.exemptCaller();
+        loop.command(() -> after(Step.HAND_OFF, () -> sayRestart(seconds, result)));
         return result;
+    }
+
+    /** Leaves within the time, even if a slower leave is under way, and then runs the action on the loop. */
+    void leaveWithin(long nanos, Runnable then) {
+        loop.command(() -> {
+            closeBudget = new LeaveBudget(readClock(), nanos);
+            if (step != Step.GOODBYE) {
+                after(Step.HAND_OFF, this::sayGoodbye);
+            }
+            after(Step.GOODBYE, then);
+        });
+    }
+
+    @Override
+    public CompletableFuture<Void> drain(Duration workTimeout) {
+        long nanos = LeaveBudget.toNanos("workTimeout", workTimeout);
+        return call(Step.FINISH_LISTENERS, () -> workNanos = nanos);
+    }
+
+    @Override
+    public CompletableFuture<Void> handOff() {
+        return call(Step.HAND_OFF, () -> {});
+    }
+
+    /** Any thread: runs the action on the loop, and completes after the step. */
+    private CompletableFuture<Void> call(Step last, Runnable first) {
+        CompletableFuture<Void> result = context.promises().make();
+        work.exemptCaller();
+        loop.command(() -> {
+            first.run();
+            after(last, () -> context.promises().complete(result, null));
+        });
+        return result;
+    }
+
+    @Override
+    public void budget(Duration time) {
+        budget = new LeaveBudget(0, LeaveBudget.toNanos("budget", time));
+    }
+
+    @Override
+    public boolean admit(CompletionStage<?> finished) {
+        requireNonNull(finished, "finished is null");
+        // Before the check, so that a leave that begins meanwhile finds it.
+        RunningWork.Task task = work.open(RunningWork.Kind.JOB);
+        if (context.lifecycle().phase().departing()) {
+            task.close();
+            return false;
+        }
+        finished.whenComplete((value, failure) -> task.close());
+        return true;
     }
 
     Subscription beforeLeave(Runnable action) {
@@ -63,36 +181,193 @@ final class Departure {
         return () -> beforeLeave.remove(action);
     }
 
-    void close() {
-        // The other half of the time is for the goodbye.
-        shutdown.begin(() -> handOverAndLeave(shutdown.goodbyeNanos() / 2), stop -> {
-            if (features.closingNanos() > 0) {
-                features.afterClosing(() -> context.loop().execute(stop));
-            } else {
-                stop.run();
-            }
-        });
+    /** Keeps the leave from waiting for the callback that runs on this thread. */
+    void exemptCaller() {
+        work.exemptCaller();
     }
 
-    private void handOverAndLeave(long atMostNanos) {
-        features.leave(atMostNanos, () -> prepareGoodbye(this::sayGoodbye));
+    /** On the loop: the goodbye has been said. */
+    void onLeft() {
+        saidGoodbye = true;
+        advanceSoon();
     }
 
-    /** Runs the actions of {@link #beforeLeave}, hands the shared state off with their writes, and then says goodbye. */
-    private void prepareGoodbye(Runnable goodbye) {
-        for (Runnable action : beforeLeave) {
-            try {
-                action.run();
-            } catch (RuntimeException e) {
-                context.callbacks().failures().failed("beforeLeave", e);
+    // ---- the steps
+
+    private void begin(Step next) {
+        step = next;
+        stepEnded = false;
+        stepBegan = elapsed;
+        lastActive = elapsed;
+        switch (step) {
+            case WITHDRAW -> {
+                context.lifecycle().depart(Phase.DRAINING);
+                features.handing().forEach(HandsOver::withdraw);
             }
+            case FINISH_WORK -> running = work.snapshot();
+            case HAND_OVER -> {
+                handedOver = features.all(HandsOver::beginHandover);
+                handedOver.thenRun(this::advanceSoon);
+            }
+            case FINISH_LISTENERS -> {
+                features.handing().forEach(HandsOver::stopDelivery);
+                running = work.snapshot();
+            }
+            case LAST_WRITES -> {
+                beforeLeave.forEach(this::runBeforeLeave);
+                // The writes so far are in the loop's queue, ahead of this.
+                loop.command(() -> context.lifecycle().depart(Phase.HANDING_OFF));
+            }
+            case HAND_OFF ->
+                features.get(NodeSharedState.class).handOff(Long.MAX_VALUE, () -> {
+                    handedOff = true;
+                    advance();
+                });
+            case GOODBYE -> {} // Each caller has said its own.
         }
-        context.loop().command(() -> features.get(NodeSharedState.class).handOff(shutdown.handoffNanos(), goodbye));
+    }
+
+    private boolean isDone() {
+        return switch (step) {
+            case WITHDRAW -> true;
+            case FINISH_WORK -> running.isFinished();
+            case HAND_OVER -> handedOver.isDone();
+            // A handover that was abandoned still calls onRelease.
+            case FINISH_LISTENERS -> running.isFinished() && handedOver.isDone();
+            case LAST_WRITES -> context.lifecycle().phase() != Phase.DRAINING;
+            case HAND_OFF -> handedOff;
+            case GOODBYE -> saidGoodbye;
+        };
+    }
+
+    /** Returns when the step is abandoned. Handover, handoff and goodbye also have limits of their own. */
+    private long deadline() {
+        long deadline = Math.min(budget.deadline(step), closeBudget.deadline(step));
+        if (step != Step.FINISH_WORK && step != Step.FINISH_LISTENERS) {
+            return deadline;
+        }
+        if (!running.isQueuedBehindCaller()) {
+            lastActive = elapsed;
+        }
+        return Math.min(deadline, Math.min(stepBegan + workNanos, lastActive + QUEUED_NANOS));
+    }
+
+    private void abandon() {
+        switch (step) {
+            case FINISH_WORK, FINISH_LISTENERS ->
+                running.abandon().forEach(kind -> count(kind.name().toLowerCase(Locale.ROOT), 1));
+            case HAND_OVER ->
+                count(
+                        "partition",
+                        features.handing().mapToInt(HandsOver::abandonHandover).sum());
+            case HAND_OFF ->
+                loop.turn((node, now, out) ->
+                        count("unconfirmed write", node.state().vitals().alone()));
+            case WITHDRAW, LAST_WRITES, GOODBYE -> {}
+        }
+    }
+
+    private void runBeforeLeave(Runnable action) {
+        try {
+            action.run();
+        } catch (RuntimeException e) {
+            context.callbacks().failures().failed("beforeLeave", e);
+        }
     }
 
     private void sayGoodbye() {
         onLeave.run();
-        context.loop().turn((node, now, out) -> node.leave(now, out));
+        loop.turn((node, now, out) -> node.leave(now, out));
+    }
+
+    private void sayRestart(int seconds, CompletableFuture<Void> result) {
+        NodeLoop.Input announce = (node, now, out) ->
+                node.updateMeta(Trailer.announceRestart(node.self().meta(), seconds), now, out);
+        if (context.promises().attempt(result, announce)) {
+            loop.publish();
+            after(Step.GOODBYE, () -> context.promises().complete(result, null));
+        }
+    }
+
+    // ---- from step to step
+
+    /** Goes on at least to the end of that step, and then runs the action. */
+    private void after(Step last, Runnable action) {
+        readClock();
+        boolean resting = waiters.isEmpty();
+        waiters.add(new Waiter(last, action));
+        // Listeners have gone on running since a drain.
+        if (resting && (step == Step.WITHDRAW || step == Step.FINISH_LISTENERS)) {
+            begin(step);
+        }
+        advanceSoon();
+    }
+
+    private void advanceSoon() {
+        loop.command(this::advance);
+    }
+
+    private void advance() {
+        cancelPoll.run();
+        if (waiters.isEmpty() || loop.stopped()) {
+            return;
+        }
+        readClock();
+        if (!stepEnded) {
+            stepEnded = tryEndStep();
+        }
+        List<Waiter> due = waiters.stream()
+                .filter(waiter -> waiter.after.compareTo(step) < 0 || (waiter.after == step && stepEnded))
+                .toList();
+        if (!due.isEmpty()) {
+            warnOfAbandoned();
+            waiters.removeAll(due);
+            due.forEach(waiter -> waiter.action.run());
+        }
+        if (stepEnded && step != Step.GOODBYE && !waiters.isEmpty()) {
+            begin(Step.values()[step.ordinal() + 1]);
+            advanceSoon();
+        }
+    }
+
+    /** Returns whether the step has ended, and otherwise schedules the next look. */
+    private boolean tryEndStep() {
+        if (!isDone()) {
+            long left = deadline() - elapsed;
+            if (left > 0) {
+                cancelPoll = loop.schedule(this::advance, Math.min(left, POLL_NANOS));
+                return false;
+            }
+            abandon();
+        }
+        if (step == Step.GOODBYE) {
+            context.lifecycle().depart(Phase.GONE);
+        }
+        return true;
+    }
+
+    private long readClock() {
+        long now = loop.nanoTime();
+        elapsed += waiters.isEmpty() ? 0 : now - readAt;
+        readAt = now;
+        return elapsed;
+    }
+
+    private void count(String what, int number) {
+        abandoned.merge(what, number, Integer::sum);
+    }
+
+    private void warnOfAbandoned() {
+        if (!abandoned.isEmpty()) {
+            log.warn(
+                    "node '{}' has run out of time to leave after {} ms, and abandons {}. Shorten that work, or allow the leave more time",
+                    context.name(),
+                    elapsed / 1_000_000,
+                    abandoned.entrySet().stream()
+                            .map(each -> each.getValue() + " " + each.getKey() + (each.getValue() == 1 ? "" : "s"))
+                            .collect(Collectors.joining(", ")));
+            abandoned.clear();
+        }
     }
 
     /** Checks the time, and rounds it up to whole seconds. */

@@ -179,39 +179,18 @@ final class Features implements Feature {
         }
     }
 
-    /** Has the features hand over, one after the other, and then runs the action. */
-    void leave(long atMostNanos, Runnable then) {
-        inTurn(
-                (feature, next) ->
-                        feature.leave(atMostNanos, () -> context.loop().command(next)),
-                then);
+    /** Has the features take a step side by side, and completes when all have. */
+    CompletableFuture<Void> all(Function<HandsOver, CompletableFuture<Void>> step) {
+        return CompletableFuture.allOf(handing().map(step).toArray(CompletableFuture<?>[]::new));
     }
 
-    /** Runs the action when all that the application has closed by itself is handed over. */
-    void afterClosing(Runnable then) {
-        inTurn(HandsOver::afterClosing, then);
-    }
-
-    private void inTurn(BiConsumer<HandsOver, Runnable> step, Runnable last) {
-        Runnable chain = last;
-        for (HandsOver feature : handing().toList()) {
-            Runnable next = chain;
-            chain = () -> step.accept(feature, next);
-        }
-        chain.run();
-    }
-
-    /** Returns how long {@link #afterClosing} may take, in nanoseconds. Any thread. */
+    /** Returns how long {@link HandsOver#closing} may take, in nanoseconds. Any thread. */
     long closingNanos() {
         return handing().mapToLong(HandsOver::closingNanos).max().orElse(0);
     }
 
-    /** Returns whether a feature is handing over. Any thread. */
-    boolean handingOver() {
-        return handing().anyMatch(HandsOver::handingOver);
-    }
-
-    private Stream<HandsOver> handing() {
+    /** Returns the started features that take part in a leave. */
+    Stream<HandsOver> handing() {
         return Arrays.stream(running).filter(HandsOver.class::isInstance).map(HandsOver.class::cast);
     }
 }

@@ -32,6 +32,7 @@ import dev.hearsay.node.join.Seed;
 import dev.hearsay.node.join.SourceRunner;
 import dev.hearsay.node.link.Connection;
 import dev.hearsay.node.link.Links;
+import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Members;
@@ -111,7 +112,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         FallbackExecutor following = new FallbackExecutor(setup.name(), given.following(), setup.fallback());
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
-        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), this::refusesCalls);
+        this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::refusesCalls);
         this.lifecycle = new NodeLifecycle(callbacks);
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
@@ -120,7 +121,8 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.features = FeatureList.of(
                 context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
         this.state = features.get(NodeSharedState.class);
-        this.departure = new Departure(context, features, shutdown, this::onLeave);
+        this.departure = new Departure(context, features, this::onLeave);
+        features.add(Departure.class, any -> departure);
     }
 
     @Override
@@ -232,11 +234,6 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         return departure.beforeLeave(action);
     }
 
-    /** Returns whether the node is closing. It still takes calls while it hands over, because that needs requests. */
-    private boolean refusesCalls() {
-        return shutdown.begun() && !features.handingOver();
-    }
-
     @Override
     public CompletableFuture<QueryResult> query(QueryRequest request, QueryListener listener) {
         return serf.ask(requireNonNull(request, "request is null"), requireNonNull(listener, "listener is null"));
@@ -280,7 +277,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
     @Override
     public void close() {
-        departure.close();
+        shutdown.begin(departure, features);
     }
 
     /**
@@ -386,7 +383,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
 
         @Override
         public <Q, R> Subscription onRequest(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-            return onRequestAsync(type, handler);
+            return features.get(Requests.class).register(type, handler);
         }
 
         @Override
@@ -451,7 +448,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
                     news.add(new ListenerEvent(event, query));
                 } else if (event instanceof Event.LeaveCompleted) {
                     tell(news);
-                    joins.withdraw(shutdown::onLeft);
+                    joins.withdraw(departure::onLeft);
 
                 } else {
                     onUpper(event);

@@ -1,6 +1,6 @@
 package dev.hearsay.api.message;
 
-/** The member is unknown or gone, or the connection to it failed. The handler may have run if it was {@link #sent()}. */
+/** The member is unknown, leaving or gone, or the connection to it failed. The handler may have run if it was {@link #sent()}. */
 public final class MemberUnreachableException extends RequestException {
     private static final long serialVersionUID = 1;
 
@@ -17,7 +17,7 @@ public final class MemberUnreachableException extends RequestException {
         this.unsent = !sent;
     }
 
-    /** Returns false if the request never left this node. No handler has run then, so it is safe to repeat. */
+    /** Returns false if the request never left this node, or a leaving member refused it. No handler has run then, so it is safe to repeat. */
     public boolean sent() {
         return !unsent;
     }

@@ -332,6 +332,11 @@ public final class SharedState {
         handoff.begin(limitNanos, now, out);
     }
 
+    /** Returns whether a member that stays has confirmed the {@linkplain #handOff handoff}. */
+    public boolean hasHeir() {
+        return handoff.hasReceipt();
+    }
+
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
         table.prefetch(news.entries());
         for (StateFrame.Pushed pushed : news.entries()) {

@@ -12,8 +12,15 @@ import org.slf4j.LoggerFactory;
  * @param following runs functions chained to futures
  * @param failures gets the exceptions of listeners
  * @param rejections gets the calls that the executor rejects
+ * @param work what a leave waits for
  */
-public record Callbacks(Executor executor, Executor following, Failures failures, Rejections rejections) {
+public record Callbacks(
+        Executor executor, Executor following, Failures failures, Rejections rejections, RunningWork work) {
+    /** Starts with no running work. */
+    public Callbacks(Executor executor, Executor following, Failures failures, Rejections rejections) {
+        this(executor, following, failures, rejections, new RunningWork());
+    }
+
     /** For executors that reject tasks only when their node has ended. */
     public Callbacks(Executor executor, Executor following, Failures failures) {
         this(executor, following, failures, attempt -> false);
@@ -46,7 +53,12 @@ public record Callbacks(Executor executor, Executor following, Failures failures
 
     /** Returns a copy with another executor. */
     public Callbacks withExecutor(Executor other) {
-        return new Callbacks(other, other, failures, rejections);
+        return new Callbacks(other, other, failures, rejections, work);
+    }
+
+    /** Returns a copy whose listeners a leave does not wait for, because their feature does. */
+    public Callbacks untracked() {
+        return new Callbacks(executor, following, failures, rejections);
     }
 
     /** Uses one executor, and logs the exceptions of listeners. */

@@ -33,6 +33,8 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
     private final Callbacks callbacks;
     private final AtomicLong dropped;
     private final Runnable onClose;
+    private final RunningWork.Task task;
+    private volatile boolean awaitedUntilIdle;
 
     /** Guarded by itself, like the two flags. */
     private final ArrayDeque<E> pending = new ArrayDeque<>();
@@ -80,6 +82,18 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         this.callbacks = callbacks;
         this.dropped = dropped;
         this.onClose = onClose;
+        this.task = callbacks.work().ofQueue(this::awaited);
+    }
+
+    /** Makes a leave wait for later events too, for a listener that wakes itself until its own backlog is empty. */
+    public void awaitUntilIdle() {
+        awaitedUntilIdle = true;
+    }
+
+    private int awaited() {
+        synchronized (pending) {
+            return awaitedUntilIdle ? Integer.MAX_VALUE : pending.size();
+        }
     }
 
     /** Adds an event; never blocks. */
@@ -124,6 +138,9 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             }
             boolean idle = !scheduled;
             scheduled = true;
+            if (idle) {
+                task.open();
+            }
             return idle;
         }
     }
@@ -152,6 +169,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
                 callbacks.failures().failed(event, e);
             }
         }
+        task.exit();
         return true;
     }
 
@@ -170,6 +188,11 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
         synchronized (pending) {
             E event = pending.pollFirst();
             scheduled = event != null;
+            if (scheduled) {
+                task.enter();
+            } else {
+                task.close();
+            }
             weight -= event == null ? 0 : weigh.applyAsLong(event);
             return event;
         }
@@ -201,6 +224,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             pending.clear();
             weight = 0;
             scheduled = false;
+            task.close();
         }
         dropped.addAndGet(lost.size());
         callbacks.rejections().dropped(lost.size());

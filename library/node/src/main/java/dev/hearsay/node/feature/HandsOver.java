@@ -1,16 +1,35 @@
 package dev.hearsay.node.feature;
 
-/** A feature that holds something which other members must take over before this node goes, such as partitions. */
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A feature that takes part in a leave. The leave calls the first four methods in this order, on the loop. It waits for
+ * the application's code through {@link dev.hearsay.node.callback.RunningWork}.
+ */
 public interface HandsOver extends Feature {
-    /** On the loop: hands everything over within the time, and then runs the action, after which the node says goodbye. */
-    void leave(long atMostNanos, Runnable then);
+    /** Stops attracting new work. */
+    default void withdraw() {}
 
-    /** On the loop: runs the action when all that the application has closed by itself is handed over. */
-    void afterClosing(Runnable then);
+    /** Gives other members what they must take over. Completes on the loop, at the latest after the feature's own limit. */
+    default CompletableFuture<Void> beginHandover() {
+        return CompletableFuture.completedFuture(null);
+    }
 
-    /** Returns how long {@link #afterClosing} may still take, in nanoseconds. Any thread. */
-    long closingNanos();
+    /** Gives up the handover, if the leave's time runs out. Returns how many partitions nobody has taken. */
+    default int abandonHandover() {
+        return 0;
+    }
 
-    /** Returns whether a handover is under way. A closing node takes calls until it has ended. Any thread. */
-    boolean handingOver();
+    /** Brings no further messages to the application. Repeating it has no effect. */
+    default void stopDelivery() {}
+
+    /** On the loop: completes when all that the application has closed by itself is handed over. */
+    default CompletableFuture<Void> closing() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /** Returns how long {@link #closing} may still take, in nanoseconds. Any thread. */
+    default long closingNanos() {
+        return 0;
+    }
 }

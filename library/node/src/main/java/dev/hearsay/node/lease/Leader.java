@@ -2,6 +2,7 @@ package dev.hearsay.node.lease;
 
 import dev.hearsay.api.lease.Leases.Job;
 import dev.hearsay.node.callback.InterruptibleTask;
+import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
@@ -22,7 +23,7 @@ final class Leader implements NodeLeases.Requester {
     private @Nullable Running running;
     private boolean resigned;
 
-    private record Running(Handle.OfLease lease, InterruptibleTask task) {}
+    private record Running(Handle.OfLease lease, InterruptibleTask task, RunningWork.Task work) {}
 
     /** The function asks for the lease, and returns what withdraws the request. */
     Leader(FeatureContext context, String name, Job job, Function<Leader, Runnable> request) {
@@ -33,7 +34,7 @@ final class Leader implements NodeLeases.Requester {
     }
 
     void compete() {
-        if (!resigned) {
+        if (!resigned && !context.lifecycle().phase().departing()) {
             withdraw = request.apply(this);
         }
     }
@@ -53,13 +54,18 @@ final class Leader implements NodeLeases.Requester {
 
     @Override
     public void onGranted(Handle handle) {
-        Running turn = new Running((Handle.OfLease) handle, new InterruptibleTask());
+        Running turn = new Running(
+                (Handle.OfLease) handle,
+                new InterruptibleTask(),
+                context.callbacks().work().open(RunningWork.Kind.JOB));
         running = turn;
         try {
             context.callbacks().executor().execute(() -> {
+                turn.work.enter();
                 try {
                     turn.task.run(() -> work(turn.lease));
                 } finally {
+                    turn.work.exit();
                     context.loop().command(this::rest);
                 }
             });
@@ -95,6 +101,9 @@ final class Leader implements NodeLeases.Requester {
     }
 
     private void rest() {
+        if (running != null) {
+            running.work.close();
+        }
         running = null;
         withdraw.run();
         if (resigned) {

@@ -56,9 +56,6 @@ public final class NodeLeases implements Leases, HandsOver {
     /** The timeout of a request that has none. */
     private static final long FOREVER = Long.MAX_VALUE;
 
-    /** How long a leave without a time limit waits for jobs. Kubernetes and Spring allow as much by default. */
-    private static final long LEAVE_WAIT = 30 * Time.SECOND;
-
     private enum Count {
         LEASES_HELD,
         LEASES_LOST,
@@ -99,7 +96,6 @@ public final class NodeLeases implements Leases, HandsOver {
     private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
     private final AtomicLong lastId = new AtomicLong();
-    private volatile boolean awaitingJobs;
 
     // On the loop.
     private final Output out = new Output();
@@ -473,41 +469,8 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     @Override
-    public void leave(long atMostNanos, Runnable then) {
-        CompletableFuture<Void> returned = resignAll();
-        if (!returned.isDone()) {
-            awaitingJobs = true;
-            long wait = atMostNanos == Long.MAX_VALUE ? LEAVE_WAIT : atMostNanos;
-            loop.schedule(
-                    () -> {
-                        if (returned.complete(null)) {
-                            log.warn(
-                                    "node '{}' leaves although a job has not returned within {} ms. Another member may start it",
-                                    context.name(),
-                                    wait / Time.MILLISECOND);
-                        }
-                    },
-                    wait);
-        }
-        returned.thenRun(() -> {
-            awaitingJobs = false;
-            then.run();
-        });
-    }
-
-    @Override
-    public void afterClosing(Runnable then) {
-        then.run();
-    }
-
-    @Override
-    public long closingNanos() {
-        return 0;
-    }
-
-    @Override
-    public boolean handingOver() {
-        return awaitingJobs;
+    public void withdraw() {
+        resignAll();
     }
 
     @Override

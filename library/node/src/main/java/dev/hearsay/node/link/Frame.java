@@ -36,6 +36,8 @@ public final class Frame {
     /** Whether any link has written a piece of it. On the loop. */
     boolean begun;
 
+    Runnable onDequeued = () -> {};
+
     /** Creates a frame, whose body has at most {@link Request#MAX_BYTES}. Several links may send it. */
     public Frame(Kind kind, byte[] head, byte[] body) {
         Bounds.range("head length", head.length, 0, MAX_HEAD_BYTES);
@@ -48,6 +50,11 @@ public final class Frame {
     /** Returns whether any link has written a piece of it. On the loop. */
     public boolean begun() {
         return begun;
+    }
+
+    /** Sets what runs when a link has written all of it, or has gone down. The action must not use the link. */
+    public void whenDequeued(Runnable action) {
+        onDequeued = action;
     }
 
     /** Returns the kind. */

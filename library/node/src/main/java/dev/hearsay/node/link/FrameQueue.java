@@ -70,11 +70,13 @@ final class FrameQueue {
         if (offset == body.length) {
             offset = 0;
             count(-weight(frames.remove()));
+            frame.onDequeued.run();
         }
         return prefix.length + length;
     }
 
     void clear() {
+        frames.forEach(frame -> frame.onDequeued.run());
         frames.clear();
         count(-bytes);
     }

@@ -58,7 +58,12 @@ final class Application {
         this.host = host;
         this.settings = settings;
         this.calls = new ListenerQueue<>(
-                call -> call.action().run(), call -> 1, Long.MAX_VALUE, host.callbacks(), new AtomicLong(), () -> {});
+                call -> call.action().run(),
+                call -> 1,
+                Long.MAX_VALUE,
+                host.callbacks().untracked(),
+                new AtomicLong(),
+                () -> {});
     }
 
     /** See {@link HandoverOutbox#acquire}. */

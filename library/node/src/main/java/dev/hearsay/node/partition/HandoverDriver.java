@@ -28,6 +28,7 @@ final class HandoverDriver implements HandoverOutbox {
     private final Map<Long, CompletableFuture<byte[]>> takes = new HashMap<>();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private long lastTake;
+    private boolean timedOut;
 
     HandoverDriver(Host host, HandoverSettings settings, PartitionMap map, Counters<HandoverLog.Count> counters) {
         this.host = host;
@@ -119,16 +120,27 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     /** Completes when others have this node's partitions and {@code onRelease} has returned, or when the time is up. */
-    CompletableFuture<Void> leave(long atMostNanos) {
-        long nanos = Math.min(atMostNanos, settings.leaveTimeout().toNanos());
+    CompletableFuture<Void> leave() {
+        if (timedOut) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long nanos = settings.leaveTimeout().toNanos();
         input(() -> machine.leave(nanos));
         return awaitEnd(nanos + Math.min(nanos / 2, LAST_RELEASES_NANOS));
+    }
+
+    /** Ends a leave as its timeout does, and returns how many partitions nobody has taken. */
+    int timeOut() {
+        timedOut = true;
+        int untaken = machine.remaining();
+        input(() -> machine.stop(Discard.LEAVE_TIMEOUT));
+        return untaken;
     }
 
     /** Like {@link #leave}, but the work ends at once. */
     CompletableFuture<Void> close() {
         input(machine::releaseAll);
-        return leave(Long.MAX_VALUE);
+        return leave();
     }
 
     void stop() {

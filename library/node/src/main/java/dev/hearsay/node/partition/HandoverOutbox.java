@@ -34,7 +34,8 @@ interface HandoverOutbox {
         CONFLICT("another member had an older state, as after a split. Set onConflict on all members to merge them"),
         MERGE_FAILED("onConflict has failed"),
         NO_HEIR("no other member takes part"),
-        LEAVE_TIMEOUT("nobody took them within the leave's time. Check the other members, or raise leaveTimeout"),
+        LEAVE_TIMEOUT(
+                "nobody took them within the leave's time. Check the other members, or raise leaveTimeout and the leave's budget"),
         STOPPED("this node has stopped without a handover");
 
         final String reason;

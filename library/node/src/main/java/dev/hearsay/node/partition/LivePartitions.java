@@ -118,9 +118,9 @@ final class LivePartitions implements Partitions {
     }
 
     /** On the loop: completes when the node may leave. */
-    CompletableFuture<Void> leave(long atMostNanos) {
+    CompletableFuture<Void> leave() {
         leaving = true;
-        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave(atMostNanos);
+        return handover == null ? CompletableFuture.completedFuture(null) : handover.leave();
     }
 
     /** On the loop: completes when this map is open, or has handed over. */

@@ -16,6 +16,7 @@ import dev.hearsay.node.runtime.Counters;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,7 +50,6 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     private final Set<String> closedNames = new TreeSet<>();
     private boolean withdrawn;
     private @Nullable Map<String, String> refusedTags;
-    private volatile CompletableFuture<Void> handedOver = CompletableFuture.completedFuture(null);
 
     /** Starts nothing; any thread. */
     public NodePartitions(FeatureContext context) {
@@ -177,33 +177,37 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
         host.loop().execute(() -> {
             if (!host.loop().stopped()) {
                 withdrawn |= !handovers.isEmpty();
-                leave(Long.MAX_VALUE, () -> host.promises().complete(result, null));
+                var unused = beginHandover().thenRun(() -> host.promises().complete(result, null));
             }
         });
         return result;
     }
 
     @Override
-    public void leave(long atMostNanos, Runnable goodbye) {
-        handedOver = all(partitions -> partitions.leave(atMostNanos));
+    public CompletableFuture<Void> beginHandover() {
+        CompletableFuture<Void> handedOver = all(LivePartitions::leave);
         withdrawn |= !handedOver.isDone();
         updateTags();
-        var unused = handedOver.thenRun(goodbye);
+        return handedOver;
     }
 
     @Override
-    public void afterClosing(Runnable action) {
-        var unused = all(LivePartitions::closing).thenRun(action);
+    public int abandonHandover() {
+        return open.stream()
+                .map(LivePartitions::handover)
+                .filter(Objects::nonNull)
+                .mapToInt(HandoverDriver::timeOut)
+                .sum();
+    }
+
+    @Override
+    public CompletableFuture<Void> closing() {
+        return all(LivePartitions::closing);
     }
 
     @Override
     public long closingNanos() {
         return open.stream().mapToLong(LivePartitions::closingNanos).max().orElse(0);
-    }
-
-    @Override
-    public boolean handingOver() {
-        return !handedOver.isDone() || closingNanos() > 0;
     }
 
     private CompletableFuture<Void> all(Function<LivePartitions, CompletableFuture<Void>> step) {

@@ -525,6 +525,11 @@ final class PartitionHandover {
         wake(Timer.Kind.LEAVE, now.nanos + nanos);
     }
 
+    /** Returns how many partitions a leave has yet to hand over. */
+    int remaining() {
+        return slots.size();
+    }
+
     /** Ends all work at once. The states wait until they are taken. */
     void releaseAll() {
         slots.values().forEach(slot -> slot.release(out));

@@ -3,18 +3,21 @@ package dev.hearsay.node.request;
 import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.node.callback.BatchingExecutor;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCalls {
     private final Links links;
     private final Callbacks callbacks;
+    private final Lifecycle lifecycle;
     private final InFlight inFlight;
     private final Map<String, Handler<?, ?>> handlers = new ConcurrentHashMap<>();
     private final Map<Key, Call<?, ?>> unanswered = new LinkedHashMap<>();
@@ -37,16 +41,19 @@ final class IncomingCalls {
 
     private record Sequence(String from, String name) {}
 
-    private record Handler<Q, R>(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code) {}
+    private record Handler<Q, R>(
+            RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {}
 
-    IncomingCalls(Links links, Callbacks callbacks) {
+    IncomingCalls(Links links, Callbacks callbacks, Lifecycle lifecycle) {
         this.links = links;
         this.callbacks = callbacks;
+        this.lifecycle = lifecycle;
         this.inFlight = new InFlight(links.config);
     }
 
-    <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code) {
-        if (handlers.putIfAbsent(type.name(), new Handler<>(type, code)) != null) {
+    <Q, R> Cluster.Subscription register(
+            RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> code, boolean untilLeave) {
+        if (handlers.putIfAbsent(type.name(), new Handler<>(type, code, untilLeave)) != null) {
             throw new IllegalStateException(
                     "'" + type.name() + "' already has a handler: close its subscription first");
         }
@@ -64,6 +71,10 @@ final class IncomingCalls {
         Handler<?, ?> handler = handlers.get(head.text());
         if (handler == null) {
             refuse(key, CallHead.Type.NO_HANDLER, "");
+            return;
+        }
+        if (handler.untilLeave() && lifecycle.phase().departing()) {
+            refuseAsLeaving(key);
             return;
         }
         String bound = inFlight.acquire(link.member(), body.length);
@@ -119,9 +130,26 @@ final class IncomingCalls {
         unanswered.values().forEach(call -> call.cancelled = true);
     }
 
+    /** Refuses the calls that a leave has given up before their handlers started, so that callers may repeat them. */
+    void refuseUnstarted() {
+        for (Call<?, ?> call : List.copyOf(unanswered.values())) {
+            if (call.handler.untilLeave() && call.decided.compareAndSet(false, true) && call.takeTurnToAnswer()) {
+                refuseAsLeaving(call.key);
+            }
+        }
+    }
+
+    private void refuseAsLeaving(Key key) {
+        refuse(key, CallHead.Type.OVERLOADED, "it is leaving", Requests.LEAVING);
+    }
+
     private void refuse(Key key, CallHead.Type type, String reason) {
+        refuse(key, type, reason, Frame.EMPTY);
+    }
+
+    private void refuse(Key key, CallHead.Type type, String reason, byte[] body) {
         links.counters.add(LinkCount.REQUESTS_IN_FAILED, 1);
-        if (!key.link().send(new CallHead(type, key.id(), reason).frame(Frame.EMPTY))) {
+        if (!key.link().send(new CallHead(type, key.id(), reason).frame(body))) {
             key.link().fail("it does not read its replies");
         }
     }
@@ -138,6 +166,13 @@ final class IncomingCalls {
         /** Set when a message starts. */
         private @Nullable CompletableFuture<Void> finished;
 
+        /** Open until the handler has ended and its reply is written. Null if a leave does not wait for it. */
+        private final RunningWork.@Nullable Task work;
+
+        /** Set by whoever comes first: the thread that starts the handler, or a leave that refuses the call. */
+        private final AtomicBoolean decided = new AtomicBoolean();
+
+        private boolean replyQueued;
         private @Nullable Q payload;
         private boolean released;
         private volatile boolean cancelled;
@@ -148,6 +183,7 @@ final class IncomingCalls {
             this.headers = headers;
             this.body = body;
             this.sequence = sequence;
+            this.work = handler.untilLeave() ? callbacks.work().open(RunningWork.Kind.HANDLER) : null;
         }
 
         @Override
@@ -174,9 +210,6 @@ final class IncomingCalls {
         public CompletableFuture<?> start() {
             CompletableFuture<Void> end = new CompletableFuture<>();
             finished = end;
-            // The sender stops counting a message here, and must not be refused for using its whole window.
-            release();
-            links.loop.execute(() -> reply(Frame.EMPTY));
             run();
             return end;
         }
@@ -187,6 +220,28 @@ final class IncomingCalls {
         }
 
         private void run() {
+            if (!decided.compareAndSet(false, true)) {
+                finish(() -> {});
+                return;
+            }
+            if (sequence != null) {
+                // The sender stops counting a message here, and must not be refused for using its whole window.
+                release();
+                links.loop.execute(() -> reply(Frame.EMPTY));
+            }
+            if (work == null) {
+                handle();
+            } else {
+                work.enter();
+                try {
+                    handle();
+                } finally {
+                    work.exit();
+                }
+            }
+        }
+
+        private void handle() {
             try {
                 CompletionStage<R> stage = null;
                 if (!cancelled) {
@@ -232,7 +287,12 @@ final class IncomingCalls {
         /** Any thread. */
         private void finish(Runnable answer) {
             release();
-            links.loop.execute(answer);
+            links.loop.execute(() -> {
+                answer.run();
+                if (work != null && !replyQueued) {
+                    work.close();
+                }
+            });
             if (finished != null) {
                 finished.complete(null);
             }
@@ -246,7 +306,16 @@ final class IncomingCalls {
         }
 
         private void reply(byte[] bytes) {
-            if (takeTurnToAnswer() && !key.link().send(new CallHead(CallHead.Type.REPLY, key.id(), "").frame(bytes))) {
+            if (!takeTurnToAnswer()) {
+                return;
+            }
+            Frame frame = new CallHead(CallHead.Type.REPLY, key.id(), "").frame(bytes);
+            if (work != null && sequence == null) {
+                frame.whenDequeued(work::close);
+            }
+            if (key.link().send(frame)) {
+                replyQueued = sequence == null;
+            } else {
                 refuse(key, CallHead.Type.REPLY_DROPPED, Requests.QUEUE_FULL);
             }
         }

@@ -14,6 +14,7 @@ import dev.hearsay.node.link.LinkCount;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.NodeLoop;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeSet;
@@ -84,7 +85,11 @@ final class OutgoingCalls {
                         member, "member '" + member + "' has no handler for '" + call.name + "'"));
             case HANDLER_FAILED ->
                 call.fail(new HandlerFailedException(member, call + " failed there: " + head.text()));
-            case OVERLOADED -> call.fail(new OverloadedException(member, call + " was refused there: " + head.text()));
+            case OVERLOADED ->
+                call.fail(
+                        Arrays.equals(body, Requests.LEAVING)
+                                ? Links.unreachable(member, head.text(), false)
+                                : new OverloadedException(member, call + " was refused there: " + head.text()));
             default ->
                 call.fail(
                         new RequestException(member, call + " was handled, but its reply was dropped: " + head.text()));

@@ -7,8 +7,8 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestHandler;
 import dev.hearsay.api.message.RequestType;
-import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.LinkCount;
@@ -18,8 +18,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** A node's requests and one-way messages: encodes the application's calls, and routes frames to the two directions. */
-public final class Requests implements Feature, Links.Receiver {
+public final class Requests implements HandsOver, Links.Receiver {
     static final String QUEUE_FULL = "the link's queue has reached maxBytesInFlight or maxBufferedBytes";
+
+    /** The body of the refusal of a member that leaves. Earlier releases read only its type, "overloaded". */
+    static final byte[] LEAVING = {1};
 
     private final Links links;
     private final Interception interception;
@@ -31,7 +34,7 @@ public final class Requests implements Feature, Links.Receiver {
         this.links = context.links();
         this.interception = context.feature(Interception.class);
         this.outgoing = new OutgoingCalls(links, context.promises(), this);
-        this.incoming = new IncomingCalls(links, context.callbacks());
+        this.incoming = new IncomingCalls(links, context.callbacks(), context.lifecycle());
         register(RequestType.ECHO, request -> CompletableFuture.completedFuture(request.payload()));
     }
 
@@ -55,17 +58,32 @@ public final class Requests implements Feature, Links.Receiver {
                 headers -> outgoing.start(member, type, interception.headersFor(member, headers), body, null));
     }
 
-    /** See {@link Cluster#onRequestAsync}. Any thread. */
+    /** Registers a feature's handler, which also answers while the node leaves. Any thread. */
     public <Q, R> Cluster.Subscription register(RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
-        return incoming.register(
-                type, request -> interception.handle(type.name(), request, () -> handler.handle(request)));
+        return incoming.register(type, intercepted(type, handler), false);
+    }
+
+    /** See {@link Cluster#onRequestAsync}. A leave refuses new calls, and waits for the running ones. Any thread. */
+    public <Q, R> Cluster.Subscription registerUntilLeave(
+            RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        return incoming.register(type, intercepted(type, handler), true);
+    }
+
+    private <Q, R> RequestHandler<Q, CompletionStage<R>> intercepted(
+            RequestType<Q, R> type, RequestHandler<Q, CompletionStage<R>> handler) {
+        return request -> interception.handle(type.name(), request, () -> handler.handle(request));
+    }
+
+    @Override
+    public void stopDelivery() {
+        incoming.refuseUnstarted();
     }
 
     @Override
     public CompletableFuture<Void> stop() {
         outgoing.stop();
         incoming.stop();
-        return Feature.super.stop();
+        return HandsOver.super.stop();
     }
 
     @Override

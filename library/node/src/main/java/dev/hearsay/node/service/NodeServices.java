@@ -15,8 +15,8 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.ListenerQueue;
-import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.Locality;
 import java.time.Duration;
@@ -36,7 +36,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A node's services, as its application sees them. Reads go to the {@link Catalog}, and changes to the {@link Registry} on the loop. */
-public final class NodeServices implements Services, Feature {
+public final class NodeServices implements Services, HandsOver {
     private final FeatureContext context;
     private final Catalog catalog;
     private final Registry registry;
@@ -108,9 +108,14 @@ public final class NodeServices implements Services, Feature {
     }
 
     @Override
+    public void withdraw() {
+        registry.withdraw();
+    }
+
+    @Override
     public CompletableFuture<Void> stop() {
         registry.stop();
-        return Feature.super.stop();
+        return HandsOver.super.stop();
     }
 
     private Listing listing(String name) {

@@ -35,6 +35,15 @@ public final class Registry {
     /** Room in a fact for the check that maintenance adds. */
     private static final int MAINTENANCE_BYTES = 1024;
 
+    private static final CheckState DRAINING = new CheckState(
+            "_node_draining",
+            "Node Draining",
+            Services.WHOLE_MEMBER,
+            "",
+            HealthStatus.CRITICAL,
+            "",
+            "Agent is shutting down");
+
     /** A service, or with {@code service} null the member as a whole. {@code maintenance} is the reason, or null. */
     private record Offer(
             @Nullable Service service,
@@ -78,6 +87,7 @@ public final class Registry {
     private final Map<String, RunningCheck> checks = new LinkedHashMap<>();
     private final Set<String> unannounced = new HashSet<>();
     private long confirmed = -1;
+    private boolean withdrawn;
     private volatile TreePMap<String, Offer> offers = TreePMap.empty();
 
     /** Makes an empty registry. */
@@ -177,6 +187,14 @@ public final class Registry {
         }
     }
 
+    /** Makes all services critical, so that callers turn to other members before this one says goodbye. */
+    void withdraw() {
+        if (!offers.isEmpty()) {
+            withdrawn = true;
+            announce(Services.WHOLE_MEMBER);
+        }
+    }
+
     /** The node has stopped. */
     public void stop() {
         checks.values().forEach(RunningCheck::stop);
@@ -262,7 +280,7 @@ public final class Registry {
 
     /** Writes the fact or throws. {@code accepted} runs before any watcher hears of it. */
     private void write(String serviceId, Offer offer, Runnable accepted) {
-        Write fact = new Write.Fact(ServiceFact.key(serviceId), offer.equals(Offer.NONE) ? null : offer.fact());
+        Write fact = new Write.Fact(ServiceFact.key(serviceId), announcement(serviceId, offer));
         List<RuntimeException> refusal = new ArrayList<>();
         loop.turn((node, now, out) -> {
             try {
@@ -284,6 +302,15 @@ public final class Registry {
         if (!refusal.isEmpty()) {
             throw refusal.get(0);
         }
+    }
+
+    private @Nullable Bytes announcement(String serviceId, Offer offer) {
+        if (withdrawn && serviceId.equals(Services.WHOLE_MEMBER)) {
+            List<CheckState> states = offer.states(RunningCheck::announced);
+            states.add(DRAINING);
+            return new ServiceFact(null, states).encode();
+        }
+        return offer.equals(Offer.NONE) ? null : offer.fact();
     }
 
     /** Tells the others of a change that has no caller who could try again. */

@@ -215,7 +215,7 @@ public final class NodeSharedState implements State, Feature {
             onCompared(compared);
             return true;
         } else if (event instanceof Event.StateHandedOff end) {
-            stateLog.handedOff(end, store != null);
+            stateLog.handedOff(end, store != null, core, poolMillis());
             afterHandoff.forEach(context.loop()::command);
             afterHandoff.clear();
             return true;

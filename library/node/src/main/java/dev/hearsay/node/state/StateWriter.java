@@ -1,5 +1,7 @@
 package dev.hearsay.node.state;
 
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
@@ -7,6 +9,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.core.state.merge.DeltaMutator;
+import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.feature.FeatureContext;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -109,6 +112,9 @@ final class StateWriter {
         private final CompletableFuture<T> promise;
         private @Nullable T value;
 
+        /** Makes a leave wait for the remaining slices. */
+        private RunningWork.@Nullable Task work;
+
         /** What the last slice has written, and the backlog after it. */
         private long bytes;
 
@@ -125,6 +131,11 @@ final class StateWriter {
             if (context.loop().stopped() || !context.promises().attempt(promise, this::applySlice)) {
                 return;
             }
+            if (work == null && slices.hasNext()) {
+                RunningWork.Task rest = context.callbacks().work().open(RunningWork.Kind.JOB);
+                var unused = promise.whenComplete((done, failure) -> rest.close());
+                work = rest;
+            }
             CompletableFuture<Void> released = pace.onWritten(bytes, backlog);
             if (store == null) {
                 onStored(null, released);
@@ -134,6 +145,9 @@ final class StateWriter {
         }
 
         private void applySlice(Node node, long now, Outbox out) {
+            if (context.lifecycle().phase().compareTo(Phase.HANDING_OFF) >= 0) {
+                throw new NodeLeavingException(context.name());
+            }
             SharedState state = node.state();
             if (store != null) {
                 store.admit();

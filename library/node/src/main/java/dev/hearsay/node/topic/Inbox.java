@@ -40,6 +40,7 @@ public final class Inbox {
 
     private long bytes;
     private boolean closed;
+    private boolean sealed;
 
     Inbox(TopicListener<byte[]> listener, Callbacks callbacks, Counters<TopicCount> counters, long maxBytes) {
         this.listener = listener;
@@ -67,8 +68,14 @@ public final class Inbox {
         return open;
     }
 
+    /** Accepts nothing more, and has a leave wait for what it holds. */
+    synchronized void seal() {
+        sealed = true;
+        calls.awaitUntilIdle();
+    }
+
     private synchronized void add(Item item) {
-        if (closed) {
+        if (closed || sealed) {
             return;
         }
         items.add(item);

@@ -1,6 +1,7 @@
 package dev.hearsay.node.topic;
 
 import dev.hearsay.core.Bytes;
+import dev.hearsay.node.callback.RunningWork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -167,6 +168,14 @@ final class LocalTopic {
                 follower.messages(tree.id(), start, kept.batch().from(kept.index(start)));
                 start = kept.next();
             }
+        }
+    }
+
+    void finish(RunningWork work) {
+        followers.forEach(follower -> follower.inbox.seal());
+        if (own != null && !confirmations.isEmpty()) {
+            RunningWork.Task unconfirmed = work.open(RunningWork.Kind.PUBLISHER);
+            confirmations.await(own.log().next() - 1, failure -> unconfirmed.close());
         }
     }
 

@@ -14,8 +14,8 @@ import dev.hearsay.api.topic.TopicMessage;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
-import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.wire.Capability;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A node's topics, as its application sees them. Checks and converts on the caller's thread, and posts to {@link Topics} on the loop. */
-public final class NodeTopics implements Feature {
+public final class NodeTopics implements HandsOver {
     private static final Logger log = LoggerFactory.getLogger(NodeTopics.class);
 
     private final LogLimit unreadableLines = new LogLimit();
@@ -70,9 +70,14 @@ public final class NodeTopics implements Feature {
     }
 
     @Override
+    public void stopDelivery() {
+        topics.finish(context.callbacks().work());
+    }
+
+    @Override
     public CompletableFuture<Void> stop() {
         topics.stop();
-        return Feature.super.stop();
+        return HandsOver.super.stop();
     }
 
     /** See {@link Cluster#topic(String, Codec)}. Any thread. */

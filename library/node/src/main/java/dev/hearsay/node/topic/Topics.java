@@ -8,6 +8,7 @@ import dev.hearsay.api.topic.Topic;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.RunningWork;
 import dev.hearsay.node.link.Frame;
 import dev.hearsay.node.link.Link;
 import dev.hearsay.node.link.Links;
@@ -182,6 +183,12 @@ public final class Topics implements Links.Receiver {
                 topic.refresh(changed);
             }
         });
+    }
+
+    /** Gives listeners no further messages, and has a leave wait for unconfirmed ones. The node still forwards. */
+    void finish(RunningWork work) {
+        publishGathered();
+        topics.values().forEach(topic -> topic.finish(work));
     }
 
     /** The node has stopped. Frees all messages. */

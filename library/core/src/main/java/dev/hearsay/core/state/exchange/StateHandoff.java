@@ -79,6 +79,8 @@ public final class StateHandoff {
     /** Whether there was any member to ask. */
     private boolean asked;
 
+    private boolean receipt;
+
     /** How long the next comparison waits for a packet. It grows, for slow networks. */
     private long answerNanos = TICK_NANOS;
 
@@ -239,10 +241,16 @@ public final class StateHandoff {
         if (!lacking.isEmpty()) {
             offer(out);
         } else if (whole) {
+            receipt = true;
             end(true, out);
         } else {
             compare(now, out);
         }
+    }
+
+    /** Returns whether a member that stays has confirmed everything. */
+    public boolean hasReceipt() {
+        return receipt;
     }
 
     /** Counts another member's fetch from this node as progress. */

@@ -1,0 +1,126 @@
+package dev.hearsay.node.callback;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The work that a node has accepted and not yet finished, so that a leave can wait for it. Thread-safe.
+ *
+ * <p>A busy listener is never idle, because events keep coming. So a leave waits for a {@link Snapshot}: the events that
+ * were queued when it looked. And a handler may itself wait for the leave. So the leave never waits for its caller.
+ */
+public final class RunningWork {
+    /** The kinds of work, as a warning counts them. */
+    public enum Kind {
+        HANDLER,
+        LISTENER,
+        JOB,
+        PUBLISHER
+    }
+
+    private final Set<Task> open = ConcurrentHashMap.newKeySet();
+
+    /** Returns an open task for one piece of work. */
+    public Task open(Kind kind) {
+        Task task = new Task(kind, () -> Integer.MAX_VALUE);
+        task.open();
+        return task;
+    }
+
+    /** Returns the task of a listener's queue, which opens it while it has events. The function counts those that wait. */
+    Task ofQueue(IntSupplier waiting) {
+        return new Task(Kind.LISTENER, waiting);
+    }
+
+    /** Exempts the work that runs on this thread from all waits. */
+    public void exemptCaller() {
+        for (Task task : open) {
+            if (Thread.currentThread().equals(task.thread)) {
+                task.caller = true;
+                task.exempt = true;
+            }
+        }
+    }
+
+    /** Returns the work that is unfinished at this moment. */
+    public Snapshot snapshot() {
+        List<Awaited> awaited = new ArrayList<>();
+        // In this order, a step between the two readings makes the wait longer, not shorter.
+        open.forEach(task -> awaited.add(new Awaited(task, task.waiting.getAsInt() + task.steps)));
+        return new Snapshot(awaited);
+    }
+
+    /** A call of the application, or a listener's series of calls. It runs on one thread at a time. */
+    public final class Task {
+        private final Kind kind;
+        private final IntSupplier waiting;
+        private volatile @Nullable Thread thread;
+        private volatile long steps;
+        private volatile boolean exempt;
+        private volatile boolean caller;
+
+        private Task(Kind kind, IntSupplier waiting) {
+            this.kind = kind;
+            this.waiting = waiting;
+        }
+
+        void open() {
+            open.add(this);
+        }
+
+        /** Notes that this thread calls the application, and that any earlier call of the task has returned. */
+        @SuppressWarnings("NonAtomicVolatileUpdate") // There is one writer at a time.
+        public void enter() {
+            thread = Thread.currentThread();
+            steps++;
+        }
+
+        /** Notes that this thread turns to other things. The work may go on asynchronously. */
+        public void exit() {
+            thread = null;
+        }
+
+        /** Ends the work. Repeating it has no effect. */
+        public void close() {
+            thread = null;
+            open.remove(this);
+        }
+
+        private boolean needsThread() {
+            return kind == Kind.LISTENER ? thread == null : kind == Kind.HANDLER && steps == 0;
+        }
+    }
+
+    private record Awaited(Task task, long lastStep) {}
+
+    /** What remains of the work of one moment. Used by one thread. */
+    public final class Snapshot {
+        private final List<Awaited> awaited;
+
+        private Snapshot(List<Awaited> awaited) {
+            this.awaited = awaited;
+        }
+
+        /** Returns whether all of it has finished. */
+        public boolean isFinished() {
+            awaited.removeIf(each -> each.task.exempt || !open.contains(each.task) || each.task.steps > each.lastStep);
+            return awaited.isEmpty();
+        }
+
+        /** Returns whether none of it has a thread while the caller of the leave still runs, and may be in its way. */
+        public boolean isQueuedBehindCaller() {
+            return awaited.stream().allMatch(each -> each.task.needsThread())
+                    && open.stream().anyMatch(task -> task.caller);
+        }
+
+        /** Exempts the rest from later waits, and returns its kinds. */
+        public List<Kind> abandon() {
+            awaited.forEach(each -> each.task.exempt = true);
+            return awaited.stream().map(each -> each.task.kind).sorted().toList();
+        }
+    }
+}

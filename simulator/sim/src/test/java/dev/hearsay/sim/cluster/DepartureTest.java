@@ -1,0 +1,275 @@
+package dev.hearsay.sim.cluster;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.State;
+import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.RequestType;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.node.NodeCluster;
+import dev.hearsay.sim.Network;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A member finishes or hands on what it has accepted, however it leaves. In each test n1 leaves. */
+@SuppressWarnings("FutureReturnValueIgnored") // The effects are asserted.
+class DepartureTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+    private static final RequestType<byte[], byte[]> WORK = RequestType.of("work");
+
+    enum Way {
+        LEAVE,
+        CLOSE,
+        RESTART
+    }
+
+    private final SimulatedClusters pool =
+            SimulatedClusters.of(5).seed(1).start().joinAll(MINUTE);
+    private final Cluster leaver = pool.cluster(1);
+    private final Map<String, Integer> outcomes = new TreeMap<>();
+
+    /** Returns how long it took. */
+    private Duration stop(Way way) {
+        Duration began = pool.now();
+        switch (way) {
+            case LEAVE -> pool.await(leaver.leave(), MINUTE);
+            case RESTART -> pool.await(leaver.announceRestart(MINUTE), MINUTE);
+            case CLOSE -> ((NodeCluster<?>) leaver).leaveOnClose(ofSeconds(30));
+        }
+        leaver.close();
+        pool.await(leaver.closed(), MINUTE);
+        return pool.now().minus(began);
+    }
+
+    private State.SharedMap<String> map(int node) {
+        return pool.cluster(node).state().map("orders", Codec.TEXT);
+    }
+
+    private void everyTenMillis(int times, IntConsumer action) {
+        for (int i = 0; i < times; i++) {
+            int number = i;
+            pool.after(ofMillis(10L * i), () -> action.accept(number));
+        }
+    }
+
+    private void count(CompletableFuture<?> call) {
+        call.whenComplete((value, failure) -> outcomes.merge(
+                failure == null
+                        ? "ok"
+                        : failure instanceof MemberUnreachableException e && !e.sent()
+                                ? "not run"
+                                : failure.getClass().getSimpleName(),
+                1,
+                Integer::sum));
+    }
+
+    private CompletableFuture<Void> delay(long millis) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        pool.scheduler(1).schedule(() -> over.complete(null), millis, MILLISECONDS);
+        return over;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void writesAreKeptOrRefused(Way way) {
+        everyTenMillis(300, i -> {
+            if (Lifecycle.of(leaver).phase() != Phase.GONE) {
+                count(map(1).put("k" + i, "paid"));
+            }
+        });
+        pool.run(ofMillis(500));
+        stop(way);
+        pool.run(ofSeconds(5));
+        assertEquals(Set.of("ok", "NodeLeavingException"), outcomes.keySet());
+        assertEquals(outcomes.get("ok"), map(0).size());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void runningHandlersWriteAndReplyWhileNewCallsAreNotRun(Way way) {
+        leaver.onRequestAsync(
+                WORK,
+                request -> delay(2000)
+                        .thenCompose(over -> map(1).put("at " + pool.now(), "paid"))
+                        .thenApply(written -> new byte[1]));
+        everyTenMillis(500, i -> count(pool.cluster(0).request("n1", WORK, new byte[1])));
+        pool.run(ofSeconds(1));
+        stop(way);
+        pool.run(ofSeconds(15));
+        assertEquals(Map.of("ok", 100, "not run", 400), outcomes);
+        assertEquals(100, map(0).size());
+    }
+
+    @Test
+    void queuedMessagesAreHandled() {
+        leaver.onRequestAsync(
+                WORK,
+                request -> delay(500)
+                        .thenCompose(over -> map(1).put("at " + pool.now(), "paid"))
+                        .thenApply(written -> new byte[0]));
+        everyTenMillis(5, i -> count(pool.cluster(0).send("n1", WORK, new byte[1])));
+        pool.run(ofMillis(100));
+        stop(Way.LEAVE);
+        assertEquals(5, map(0).size());
+    }
+
+    @Test
+    void largeReplyCrossesASlowLink() {
+        pool.network(Network.lan().withBandwidth(1_000_000));
+        leaver.onRequest(WORK, request -> new byte[5_000_000]);
+        count(pool.cluster(0).request("n1", WORK, new byte[1]));
+        pool.run(ofMillis(100));
+        stop(Way.LEAVE);
+        pool.run(ofSeconds(10));
+        assertEquals(Map.of("ok", 1), outcomes);
+    }
+
+    @Test
+    void bulkWriteAndPublishesAreFinished() {
+        pool.cluster(0).topic("news").subscribe(message -> {});
+        pool.run(ofSeconds(2)).network(Network.lan().withBandwidth(1_000_000));
+        Map<String, String> all = new TreeMap<>();
+        for (int i = 0; i < 500; i++) {
+            all.put("k" + i, "v".repeat(1000));
+            count(leaver.topic("news").publish(new byte[8000]));
+        }
+        count(map(1).putAll(all));
+        stop(Way.LEAVE);
+        assertEquals(Map.of("ok", 501), outcomes);
+    }
+
+    @Test
+    void servicesAreWithdrawnWhileAdmittedWorkRuns() {
+        List<Phase> phases = new ArrayList<>();
+        pool.await(leaver.services().register(Service.of("web", 80)), MINUTE);
+        pool.await(() -> pool.cluster(0).services().instances("web").size() == 1, MINUTE);
+        assertTrue(GracefulLeave.of(leaver).admit(delay(5000)));
+        Lifecycle.of(leaver).watch(phases::add);
+
+        CompletableFuture<Void> left = leaver.leave();
+        pool.run(ofSeconds(1));
+        assertEquals(List.of(), pool.cluster(0).services().instances("web"));
+        assertEquals(Phase.DRAINING, Lifecycle.of(leaver).phase());
+        assertFalse(GracefulLeave.of(leaver).admit(new CompletableFuture<>()));
+
+        pool.await(left, ofSeconds(6));
+        assertEquals(
+                List.of(Phase.DRAINING, Phase.HANDING_OFF, Phase.GONE),
+                phases.stream().filter(Phase::departing).toList());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void partitionsAndLastWritesSurviveABystandersPause(Way way) {
+        Map<Integer, String> states = new TreeMap<>();
+        pool.clusters()
+                .forEach(each -> Partitions.of(each)
+                        .count(64)
+                        .onAcquire(Codec.TEXT, (partition, state) -> states.put(partition, state.orElse("")))
+                        .onRelease(Codec.TEXT, partition -> {
+                            each.state()
+                                    .map("orders", Codec.TEXT)
+                                    .put(
+                                            "released by " + each.self().name(),
+                                            each.self().name());
+                            return String.valueOf(states.remove(partition));
+                        })
+                        .build());
+        leaver.beforeLeave(() -> map(1).put("beforeLeave", "n1"));
+        pool.run(ofSeconds(5));
+        states.replaceAll((partition, none) -> "cart");
+        pool.pause(4).after(ofSeconds(3), () -> pool.resume(4));
+        stop(way);
+        pool.run(ofSeconds(5));
+        assertEquals(64, Collections.frequency(states.values(), "cart"));
+        assertEquals("n1", map(0).get("beforeLeave"));
+        assertEquals("n1", map(0).get("released by n1"));
+    }
+
+    @Test
+    void stuckHandlerLeavesTimeForStateAndGoodbye() {
+        leaver.onRequestAsync(WORK, request -> new CompletableFuture<>());
+        everyTenMillis(3, i -> count(pool.cluster(0).send("n1", WORK, new byte[1])));
+        leaver.beforeLeave(() -> map(1).put("last", "v".repeat(5000)));
+        GracefulLeave.of(leaver).budget(ofSeconds(8));
+        pool.run(ofMillis(100));
+        assertEquals(4, stop(Way.LEAVE).toSeconds());
+        assertEquals(Map.of("ok", 1, "not run", 2), outcomes);
+        pool.await(() -> map(0).size() == 1, MINUTE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void budgetHoldsWhenEveryStepIsStuck(Way way) {
+        pool.clusters()
+                .forEach(each -> Partitions.of(each)
+                        .count(16)
+                        .onRelease(partition -> new byte[1])
+                        .build());
+        pool.run(ofSeconds(5)).isolate(1);
+        map(1).put("last", "v");
+        GracefulLeave.of(leaver).admit(new CompletableFuture<>());
+        GracefulLeave.of(leaver).budget(ofSeconds(2));
+        assertTrue(stop(way).compareTo(ofSeconds(2)) <= 0);
+    }
+
+    @Test
+    void timeAfterADrainDoesNotCount() {
+        GracefulLeave.of(leaver).budget(ofSeconds(2));
+        pool.await(GracefulLeave.of(leaver).drain(MINUTE), MINUTE);
+        pool.run(ofSeconds(10)).await(map(1).put("last", "v".repeat(5000)), MINUTE);
+        stop(Way.CLOSE);
+        pool.await(() -> map(0).size() == 1, MINUTE);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void idleMemberLeavesWithinASecond(Way way) {
+        assertEquals(0, stop(way).toSeconds());
+    }
+
+    @Test
+    void handlerMayReplyWhenItsOwnLeaveHasCompleted() {
+        leaver.onRequestAsync(WORK, request -> leaver.leave().thenApply(left -> new byte[0]));
+        pool.await(pool.cluster(0).request("n1", WORK, new byte[0]), ofSeconds(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 7})
+    void verdictOnAPausedMemberFailsNoOpenCall(int seconds) {
+        List<Partitions> all = pool.clusters().stream()
+                .map(each -> Partitions.of(each)
+                        .count(64)
+                        .onRequest("add", request -> new byte[0])
+                        .build())
+                .toList();
+        pool.run(ofSeconds(5));
+        everyTenMillis(1000, i -> count(all.get(i % 4).request("k" + i, "add", new byte[0])));
+        pool.run(ofSeconds(1)).pause(4).run(ofSeconds(seconds));
+        count(pool.cluster(0).request("n4", RequestType.ECHO, new byte[0]));
+        pool.run(ofMillis(1)).resume(4).run(ofSeconds(20));
+        assertEquals(Map.of("ok", 1000, "not run", 1), outcomes);
+    }
+}
