@@ -58,7 +58,7 @@ spec:
         app.kubernetes.io/instance: "hearsay"
         app.kubernetes.io/version: "0.5.0-SNAPSHOT"
     spec:
-      # Covers the drain, the leave (10s), 20s to hand over writes, and the end of the process.
+      # Covers the drain, the leave's budget (35s), and the end of the process.
       terminationGracePeriodSeconds: 45
       automountServiceAccountToken: false
       enableServiceLinks: false
@@ -78,6 +78,7 @@ spec:
             - -environment
             - -probe-addr=0.0.0.0:7475
             - -leave-on-terminate
+            - -leave-budget=35s
             - -drain=5s
             - -services-file=/data/services
             - -rotated-keys-file=/data/keys

@@ -97,6 +97,8 @@
                 <!-- A service is stopped on purpose, and its others should know; when it starts again it belongs to them again. -->
                 <argument>leave_on_terminate=true</argument>
                 <argument>rejoin_after_leave=true</argument>
+                <!-- systemd kills a service that has not stopped after 90 s. -->
+                <argument>leave_budget=80s</argument>
               </arguments>
             </configuration>
           </execution>

@@ -8,6 +8,7 @@
     - -environment
     - -probe-addr=0.0.0.0:7475
     - -leave-on-terminate
+    - -leave-budget=35s
     - -drain={{ int .Values.drainSeconds }}s
     - -services-file=/data/services
     {{- if .Values.encrypt.enabled }}

@@ -34,7 +34,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
     spec:
-      # Covers the drain, the leave (10s), 20s to hand over writes, and the end of the process.
+      # Covers the drain, the leave's budget (35s), and the end of the process.
       terminationGracePeriodSeconds: {{ add .Values.drainSeconds 40 }}
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -21,6 +21,7 @@ import dev.hearsay.agent.log.Syslog;
 import dev.hearsay.agent.metrics.StatsSender;
 import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.node.condition.NodeConditions;
@@ -105,6 +106,7 @@ public final class Agent {
         security = new SecuritySettings(settings).http();
         AgentCluster cluster = NodeStart.start(settings);
         started.push(cluster);
+        GracefulLeave.of(cluster).budget(settings.time(Setting.LEAVE_BUDGET));
         started.push(security.watch(cluster.conditions()));
         Joining joining = new Joining(cluster, settings, lifecycle);
         started.push(joining);

@@ -2,6 +2,7 @@ package dev.hearsay.agent;
 
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.node.text.Durations;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -153,11 +154,12 @@ final class Lifecycle {
 
     private void announceRestart(Cluster cluster, Duration bound) {
         Duration within = settings.get().time(Setting.RESTART_TIME);
-        if (within.isZero()) {
-            return;
-        }
-        LOG.info("Announcing that this agent will be back within {}", Durations.text(within));
         try {
+            if (within.isZero()) {
+                awaitDeparture(cluster, GracefulLeave.of(cluster).handOff(), bound);
+                return;
+            }
+            LOG.info("Announcing that this agent will be back within {}", Durations.text(within));
             awaitDeparture(cluster, cluster.announceRestart(within), bound);
         } catch (ExecutionException e) {
             Throwable reason = Objects.requireNonNullElse(e.getCause(), e);
@@ -185,7 +187,7 @@ final class Lifecycle {
                 if (!turn.isDone() || turn.isCompletedExceptionally()) {
                     throw e;
                 }
-                out.println("==> Still handing over this agent's writes. Another signal stops it at once.");
+                out.println("==> Still handing over this agent's work and writes. Another signal stops it at once.");
             }
         }
     }

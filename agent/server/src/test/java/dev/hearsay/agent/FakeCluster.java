@@ -4,6 +4,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.ClusterMember.Status;
 import dev.hearsay.api.Conditions;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.KeyResult;
@@ -34,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -291,8 +293,31 @@ public final class FakeCluster implements Cluster {
         closed.complete(null);
     }
 
+    private static final class IdleLeave implements GracefulLeave {
+        @Override
+        public void budget(Duration time) {}
+
+        @Override
+        public boolean admit(CompletionStage<?> finished) {
+            return true;
+        }
+
+        @Override
+        public CompletableFuture<Void> drain(Duration workTimeout) {
+            return handOff();
+        }
+
+        @Override
+        public CompletableFuture<Void> handOff() {
+            return CompletableFuture.completedFuture(null);
+        }
+    }
+
     @Override
     public <T> T feature(Class<T> type) {
+        if (type == GracefulLeave.class) {
+            return type.cast(new IdleLeave());
+        }
         return type == Conditions.class ? type.cast((Conditions) List::of) : Cluster.super.feature(type);
     }
 }

@@ -441,6 +441,13 @@ public enum Setting {
                     "TIME",
                     "How long to keep serving after INT or TERM while not ready, so that load balancers notice. A second "
                             + "signal ends that.")),
+    LEAVE_BUDGET(time("leave_budget", "0s")
+            .zeroCounts()
+            .flag(
+                    "-leave-budget",
+                    "TIME",
+                    "How long a leave or the announcement of a restart may take after the drain. Set it below the "
+                            + "supervisor's grace period. With 0s only each step has a limit.")),
     RESTART_TIME(
             time("restart_time", "1m")
                     .zeroCounts()

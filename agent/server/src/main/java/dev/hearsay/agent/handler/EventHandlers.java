@@ -4,6 +4,7 @@ import dev.hearsay.agent.CatchUp;
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.UserEvent;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
@@ -163,9 +165,24 @@ public final class EventHandlers implements AutoCloseable {
             LOG.info("Received event: {}", event);
             handlers.forEach((spec, queue) -> {
                 if (spec.hears(event.kind(), event.name())) {
-                    queue.offer(event);
+                    offer(queue, event);
                 }
             });
+        }
+    }
+
+    /** A leave waits for a query's script while its answer is of use. Other scripts outlive the agent. */
+    private void offer(HandlerQueue queue, HandlerEvent event) {
+        if (event instanceof HandlerEvent.Query asked) {
+            CompletableFuture<Void> over = new CompletableFuture<Void>()
+                    .completeOnTimeout(null, asked.query().remaining().toNanos(), TimeUnit.NANOSECONDS);
+            if (GracefulLeave.of(cluster).admit(over)) {
+                queue.offer(event, () -> over.complete(null));
+            } else {
+                LOG.info("The agent is leaving, and runs no script for {}", event);
+            }
+        } else {
+            queue.offer(event);
         }
     }
 }

@@ -32,9 +32,11 @@ final class HandlerQueue {
     private final Supplier<Self> self;
     private final Supplier<Duration> timeout;
     private final HandlerFigures figures;
-    private final Queue<HandlerEvent> waiting = new ArrayDeque<>();
+    private final Queue<Run> waiting = new ArrayDeque<>();
     private boolean busy;
     private long dropped;
+
+    private record Run(HandlerEvent event, Runnable onEnd) {}
 
     /** The node that scripts run for, with its current tags. */
     record Self(String name, Map<String, String> tags) {}
@@ -49,13 +51,18 @@ final class HandlerQueue {
     }
 
     /** Queues the event for the script, and returns at once. */
-    synchronized void offer(HandlerEvent event) {
+    void offer(HandlerEvent event) {
+        offer(event, () -> {});
+    }
+
+    /** Also runs the action when the script has ended. */
+    synchronized void offer(HandlerEvent event, Runnable onEnd) {
         if (waiting.size() == MAX_WAITING) {
             waiting.remove();
             dropped++;
             figures.dropped.incrementAndGet();
         }
-        waiting.add(event);
+        waiting.add(new Run(event, onEnd));
         next();
     }
 
@@ -71,10 +78,10 @@ final class HandlerQueue {
     }
 
     private void runOne() {
-        HandlerEvent event;
+        Run due;
         long lost;
         synchronized (this) {
-            event = waiting.remove();
+            due = waiting.remove();
             lost = dropped;
             dropped = 0;
         }
@@ -82,13 +89,14 @@ final class HandlerQueue {
             LOG.warn("Script '{}' is too slow: {} events were dropped for it", script, lost);
         }
         try {
-            run(event);
+            run(due.event());
         } catch (IOException e) {
             figures.failed.incrementAndGet();
             LOG.error("Error invoking script '{}': {}", script, e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
+            due.onEnd().run();
             synchronized (this) {
                 busy = false;
                 next();

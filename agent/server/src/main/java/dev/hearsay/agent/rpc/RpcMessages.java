@@ -5,11 +5,13 @@ import static dev.hearsay.agent.rpc.RpcActions.checked;
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.topic.Topic;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,11 +39,21 @@ final class RpcMessages {
         if (timeout.compareTo(Duration.ofSeconds(RpcActions.MAX_WAIT_SECONDS)) > 0) {
             throw new RpcException("the timeout must be at most " + RpcActions.MAX_WAIT_SECONDS + "s");
         }
-        return map("Payload", await(checked(() -> {
-            RequestType<byte[], byte[]> type = RequestType.of(body.text("Name"));
-            return cluster.request(
-                    body.text("Member"), timeout.isZero() ? type : type.withTimeout(timeout), body.bytes("Payload"));
-        })));
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        if (!GracefulLeave.of(cluster).admit(answered)) {
+            throw new RpcException("the request was not sent, because this agent is leaving: use another one");
+        }
+        try {
+            return map("Payload", await(checked(() -> {
+                RequestType<byte[], byte[]> type = RequestType.of(body.text("Name"));
+                return cluster.request(
+                        body.text("Member"),
+                        timeout.isZero() ? type : type.withTimeout(timeout),
+                        body.bytes("Payload"));
+            })));
+        } finally {
+            answered.complete(null);
+        }
     }
 
     Map<String, @Nullable Object> publish(RpcMap body) throws RpcException {

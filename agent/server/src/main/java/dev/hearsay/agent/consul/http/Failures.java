@@ -3,6 +3,7 @@ package dev.hearsay.agent.consul.http;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.access.Forbidden;
 import dev.hearsay.agent.service.ServicesUnavailable;
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StoreOverrun;
 import dev.hearsay.core.state.StateOverrun;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Failures {
         if (failure instanceof Forbidden) {
             return Reply.text(403, "Permission denied: " + message);
         }
-        if (failure instanceof ServicesUnavailable) {
+        if (failure instanceof ServicesUnavailable || failure instanceof NodeLeavingException) {
             return Reply.text(503, message);
         }
         if (failure instanceof IllegalArgumentException) {

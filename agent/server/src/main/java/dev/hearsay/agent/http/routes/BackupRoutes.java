@@ -9,6 +9,7 @@ import dev.hearsay.agent.http.server.Call;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.InvalidBackup;
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.StateBackup;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
@@ -72,6 +73,9 @@ final class BackupRoutes {
             // No time limit: a large import takes minutes, and the rate of the shared state guarantees progress.
             imported = start(call).join();
         } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException stopped && stopped.getCause() instanceof NodeLeavingException) {
+                throw new Problem(503, "shutting_down", Call.refusal(e));
+            }
             throw new Problem(500, "import_incomplete", Call.refusal(e));
         }
         call.reply(

@@ -10,6 +10,7 @@ import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.agent.service.ServicesUnavailable;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.api.StoreOverrun;
@@ -263,6 +264,8 @@ final class StateCall {
             return new Problem(429, "state_overrun", message).retryAfter(seconds);
         } else if (cause instanceof StoreOverrun) {
             return new Problem(429, "store_overrun", message).retryAfter(STORE_RETRY_SECONDS);
+        } else if (cause instanceof NodeLeavingException) {
+            return new Problem(503, "shutting_down", message);
         } else if (cause instanceof ServicesUnavailable) {
             return new Problem(503, "unavailable", message);
         } else if (cause instanceof NoSuchElementException) {
