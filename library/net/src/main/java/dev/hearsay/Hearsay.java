@@ -489,8 +489,9 @@ public final class Hearsay {
 
         /**
          * Has {@link Cluster#close()} leave the cluster first, as {@link Cluster#leave()} does, so that the others see
-         * this node as left and not as failed. Leaving takes a second or less. The node stops after the given time in
-         * any case. Default zero: it stops without leaving.
+         * this node as left and not as failed. An idle node leaves within a second. The time is a budget for all steps,
+         * as in {@link dev.hearsay.api.GracefulLeave#budget}: 30 seconds suit the default timeout of partitions.
+         * Default zero: it stops without leaving.
          *
          * @throws IllegalArgumentException if the time is negative
          */

@@ -3,6 +3,7 @@ package dev.hearsay.spring;
 import dev.hearsay.Hearsay;
 import dev.hearsay.HearsayException;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.node.text.HostPort;
 import dev.hearsay.wire.WireConfig;
 import java.nio.file.Path;
@@ -42,6 +43,7 @@ final class ClusterFactory {
         customizers.forEach(customizer -> customizer.customize(builder));
         try {
             Cluster cluster = bind(builder);
+            GracefulLeave.of(cluster).budget(properties.leaveBudget());
             log.info("Started member {}", cluster);
             return cluster;
         } catch (HearsayException | IllegalArgumentException e) {
@@ -95,7 +97,10 @@ final class ClusterFactory {
     }
 
     private Hearsay.Builder builder() {
-        Hearsay.Builder builder = Hearsay.builder().leaveOnClose(LEAVE_TIMEOUT).name(defaultName());
+        Duration budget = InvalidPropertyException.requireWait("hearsay.leave-budget", properties.leaveBudget());
+        Hearsay.Builder builder = Hearsay.builder()
+                .leaveOnClose(budget.isZero() ? LEAVE_TIMEOUT : budget)
+                .name(defaultName());
         builder.prefer(properties.prefer());
         apply("hearsay.name", properties.name(), builder::name);
         apply("hearsay.bind", properties.bind(), text -> {

@@ -31,6 +31,7 @@ import org.springframework.boot.convert.DurationUnit;
  * @param datacenter Name of the datacenter. Members that name different ones do not join.
  * @param joinTimeout How long the start waits for a seed, or for the next part of the catalog, before it goes on without them.
  * @param drain How long the web server keeps accepting requests at shutdown, after the service is withdrawn.
+ * @param leaveBudget How long all steps of the leave may take together. With 0 only each step has a limit.
  */
 @ConfigurationProperties("hearsay")
 record HearsayProperties(
@@ -59,6 +60,9 @@ record HearsayProperties(
 
         @DefaultValue("2s") @DurationUnit(ChronoUnit.SECONDS)
         Duration drain,
+
+        @DefaultValue("0s") @DurationUnit(ChronoUnit.SECONDS)
+        Duration leaveBudget,
 
         @DefaultValue Jobs jobs,
         @DefaultValue Store state,
@@ -89,7 +93,7 @@ record HearsayProperties(
      *
      * @param namespace Keeps ShedLock's names apart from those of other applications. Changing it renames all locks.
      * @param enforceLockAtMostFor Whether a task that passes lockAtMostFor loses its lock. Otherwise it gets a warning.
-     * @param shutdownTimeout How long the shutdown waits for locked work before beans are destroyed.
+     * @param shutdownTimeout How long the shutdown waits for listeners and locked work before beans are destroyed.
      */
     record Jobs(
             @DefaultValue("") String namespace,

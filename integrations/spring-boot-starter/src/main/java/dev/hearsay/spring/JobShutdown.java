@@ -1,7 +1,7 @@
 package dev.hearsay.spring;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.spring.join.Waiting;
 import java.time.Duration;
 import java.util.List;
@@ -10,12 +10,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.TaskScheduler;
 
-/** Holds the shutdown until locked work has ended, while the node renews its leases and all beans still work. */
+/** Holds the shutdown until the node has drained and locked work has ended, while the node renews its leases and all beans still work. */
 final class JobShutdown extends LifecycleStep {
     private static final Logger log = LoggerFactory.getLogger(JobShutdown.class);
 
@@ -51,23 +52,33 @@ final class JobShutdown extends LifecycleStep {
 
     @Override
     void onStop() {
-        // Resigning is final, and a context that is only stopped may start again.
+        // A drain is final, and a context that is only stopped may start again.
         if (!context.isClosed()) {
             return;
         }
         closeSchedulersBeforeNode();
-        boolean ended = Waiting.join(CompletableFuture.allOf(stopAdmitting(), resign())
-                .handle((done, nodeClosed) -> true)
-                .completeOnTimeout(false, timeout.toNanos(), TimeUnit.NANOSECONDS));
-        if (!ended) {
-            log.warn(
-                    "The shutdown goes on after {} ms (hearsay.jobs.shutdown-timeout) without waiting for {}."
-                            + " Another instance may start the same work",
-                    timeout.toMillis(),
-                    open.isEmpty()
-                            ? "the jobs of lead()"
-                            : open.stream().map(Work::name).toList());
+        CompletableFuture<Void> tasks = stopAdmitting();
+        GracefulLeave leave = leave();
+        if (leave == null || !leave.admit(tasks)) {
+            // The node cannot wait for them, or has begun to leave already.
+            Waiting.join(tasks.copy().completeOnTimeout(null, timeout.toNanos(), TimeUnit.NANOSECONDS));
         }
+        if (leave != null) {
+            drain(leave);
+            // Events of members and of shared state keep coming, and must not reach beans that have stopped.
+            context.getBeanProvider(ListenerSubscriptions.class).ifAvailable(ListenerSubscriptions::stop);
+            drain(leave);
+        }
+        if (!tasks.isDone()) {
+            log.warn(
+                    "The shutdown goes on without waiting for {} (hearsay.jobs.shutdown-timeout, hearsay.leave-budget)."
+                            + " Another instance may start the same work",
+                    open.stream().map(Work::name).toList());
+        }
+    }
+
+    private void drain(GracefulLeave leave) {
+        Waiting.join(leave.drain(timeout).exceptionally(nodeClosed -> null));
     }
 
     /** A task that closes the context itself cannot end first. */
@@ -79,11 +90,11 @@ final class JobShutdown extends LifecycleStep {
                 .toArray(CompletableFuture<?>[]::new));
     }
 
-    private CompletableFuture<Void> resign() {
+    private @Nullable GracefulLeave leave() {
         try {
-            return Leases.of(cluster).resign();
-        } catch (UnsupportedOperationException | IllegalStateException noLeases) {
-            return CompletableFuture.completedFuture(null);
+            return GracefulLeave.of(cluster);
+        } catch (UnsupportedOperationException | IllegalStateException noFeatures) {
+            return null;
         }
     }
 

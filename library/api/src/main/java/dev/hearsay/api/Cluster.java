@@ -237,12 +237,14 @@ public interface Cluster extends AutoCloseable {
 
     /**
      * Leaves the cluster: the others see this node as left, not as failed. Completes when the news has had time to
-     * reach all. The node still answers until {@link #close()}. It hands its {@link Partitions} over first.
+     * reach all. First the node refuses new requests, lets running handlers, listeners and jobs finish, and hands its
+     * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
+     * It does not wait for the callback that calls this method. {@link GracefulLeave} limits the time.
      */
     CompletableFuture<Void> leave();
 
     /**
-     * Runs an action each time this node is about to say goodbye, by {@link #leave}, {@link #announceRestart} or a {@link #close} that
+     * Runs an action when this node is about to say goodbye, by {@link #leave}, {@link #announceRestart} or a {@link #close} that
      * leaves, after partitions are handed over. The leave waits for the action's writes to shared state as for earlier ones.
      * The action runs on the node's thread and must not block. An exception is logged.
      */
@@ -255,7 +257,7 @@ public interface Cluster extends AutoCloseable {
      * Announces that this node stops and will be back within this time. The others see it as
      * {@link ClusterMember#restarting} at once, and as failed only if it is late. Completes when the news has had time
      * to reach all, after a second or less. {@link #close()} the node then. The next node with its name ends the wait
-     * when it joins.
+     * when it joins. The announcement follows the same steps as a {@link #leave}.
      *
      * <p>Serf agents and earlier versions of Hearsay do not understand the announcement. They see a member that fails.
      *

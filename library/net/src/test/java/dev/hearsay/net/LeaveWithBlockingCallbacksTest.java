@@ -1,0 +1,137 @@
+package dev.hearsay.net;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import dev.hearsay.Hearsay;
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.GracefulLeave;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.message.RequestType;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** What virtual time cannot show of a leave: threads that block, and the log. */
+@Tag("slow")
+@Timeout(60)
+class LeaveWithBlockingCallbacksTest {
+    private final Nodes nodes = Nodes.onOneLoop();
+    private final Cluster stays = nodes.start("stays");
+    private final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+    private final List<String> lines = new CopyOnWriteArrayList<>();
+    private final Logger logger = (Logger) LoggerFactory.getLogger("dev.hearsay.node");
+
+    private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+        @Override
+        protected void append(ILoggingEvent event) {
+            lines.add(event.getFormattedMessage());
+        }
+    };
+
+    @BeforeEach
+    void listen() {
+        appender.start();
+        logger.addAppender(appender);
+    }
+
+    @AfterEach
+    void stop() {
+        mayReturn.complete(null);
+        logger.detachAppender(appender);
+        nodes.close();
+    }
+
+    private Cluster join(Hearsay.Builder builder) throws Exception {
+        Cluster goes = nodes.start(builder.leaveOnClose(Duration.ofMinutes(2)));
+        Nodes.join(goes, stays);
+        Nodes.awaitAlive(List.of(stays, goes), 2);
+        return goes;
+    }
+
+    private List<String> logged(String part) {
+        return lines.stream().filter(line -> line.contains(part)).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "1, false", "4, true", "4, false"})
+    void handlerMayWaitForItsOwnLeaveOrClose(int threads, boolean closes) throws Exception {
+        ExecutorService executor = Executors.newFixedThreadPool(threads);
+        try {
+            Cluster goes = join(Nodes.builder("goes").executor(executor));
+            CompletableFuture<Void> returned = new CompletableFuture<>();
+            // With one thread, this listener is queued behind the handler.
+            Lifecycle.of(goes).watch(phase -> {});
+            goes.onRequest("stop", request -> {
+                if (closes) {
+                    goes.close();
+                } else {
+                    goes.leave().get();
+                }
+                returned.complete(null);
+                return new byte[0];
+            });
+            stays.send("goes", "stop", new byte[0]).get();
+            returned.get(25, SECONDS);
+        } finally {
+            executor.shutdown();
+        }
+    }
+
+    @Test
+    void topicListenerWorksOffItsBacklogAndWritesDuringClose() throws Exception {
+        Cluster goes = join(Nodes.builder("goes"));
+        goes.topic("orders").subscribe(message -> {
+            mayReturn.join();
+            goes.state().counter("handled").add(1).join();
+        });
+        for (int i = 0; i < 500; i++) {
+            goes.topic("orders").publish(new byte[1]).get();
+        }
+        CompletableFuture<Void> closed = CompletableFuture.runAsync(goes::close);
+        Await.until("it drains", () -> Lifecycle.of(goes).phase().departing());
+        mayReturn.complete(null);
+        closed.get();
+        assertEquals(500, stays.state().counter("handled").value());
+    }
+
+    @Test
+    void oneWarningCountsWhatIsAbandoned() throws Exception {
+        Cluster goes = join(Nodes.builder("goes"));
+        for (String name : List.of("one", "two")) {
+            goes.onRequestAsync(RequestType.of(name), request -> new CompletableFuture<>());
+            stays.send("goes", name, new byte[0]).get();
+        }
+        Lifecycle.of(goes).watch(phase -> mayReturn.join());
+        GracefulLeave.of(goes).budget(Duration.ofSeconds(2));
+        goes.close();
+        assertEquals(1, logged("abandons").size(), lines::toString);
+        assertTrue(logged("abandons").get(0).contains("abandons 2 handlers, 1 listener"), lines::toString);
+    }
+
+    @Test
+    void onlyTheLastMemberWarnsThatItHasTheOnlyCopy() throws Exception {
+        Cluster goes = join(Nodes.builder("goes"));
+        goes.state().counter("orders").add(1).get();
+        goes.close();
+        assertEquals(List.of(), logged("only copy"));
+        stays.leave().get();
+        assertFalse(logged("'stays' leaves with the only copy").isEmpty(), lines::toString);
+    }
+}
