@@ -99,7 +99,7 @@ final class Operations {
 
     void forceLeave(BitSet members) {
         cluster.library().instances().stream()
-                .filter(Instance::isActive)
+                .filter(Instance::isStaying)
                 .findFirst()
                 .ifPresent(asked -> {
                     for (int member : members.stream().toArray()) {

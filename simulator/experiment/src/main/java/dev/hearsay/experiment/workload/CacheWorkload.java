@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
 import dev.hearsay.experiment.Dice;
@@ -129,7 +130,9 @@ public final class CacheWorkload implements WorkloadType {
 
         private void regroup() {
             List<Instance> all = readers();
-            if (stage.working() && all.size() == stage.instances().size()) {
+            if (stage.working()
+                    && all.size() == stage.instances().size()
+                    && all.stream().allMatch(Instance::isStaying)) {
                 group++;
                 regroupedAt = stage.now();
                 contacts.clear();
@@ -159,7 +162,7 @@ public final class CacheWorkload implements WorkloadType {
                 change(instance);
                 change(instance);
                 if (closeFirst) {
-                    Objects.requireNonNull(caches.get(instance.id())).close();
+                    Objects.requireNonNull(caches.remove(instance.id())).close();
                 }
             }
             witnessesOfLeave.put(instance.id(), witnesses(instance));
@@ -191,6 +194,9 @@ public final class CacheWorkload implements WorkloadType {
         }
 
         private void checkHit(Instance reader) {
+            if (!isReader(reader)) {
+                return;
+            }
             ClusterCache<Integer, String> steady =
                     Objects.requireNonNull(caches.get(reader.id())).cache("steady");
             steady.get(0, row -> "steady");
@@ -225,6 +231,11 @@ public final class CacheWorkload implements WorkloadType {
         }
 
         private void change(Instance writer) {
+            // A cache retires with its node's last writes.
+            if (!caches.containsKey(writer.id())
+                    || Lifecycle.of(writer.cluster()).phase().compareTo(Lifecycle.Phase.HANDING_OFF) >= 0) {
+                return;
+            }
             Change change = new Change(changes.size(), writer, stage.now());
             changes.add(change);
             readers().forEach(reader -> rows(reader).get(change.row(), row -> "old"));

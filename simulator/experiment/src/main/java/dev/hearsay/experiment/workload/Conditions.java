@@ -1,6 +1,7 @@
 package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.experiment.workload.Disturbance.Kind;
 import java.time.Duration;
@@ -44,6 +45,12 @@ final class Conditions {
 
     static Excuse ended(Instance one, Instance other) {
         return Excuse.ENDED.when(one.phase() != Instance.Phase.RUNNING || other.phase() != Instance.Phase.RUNNING);
+    }
+
+    /** Returns whether a stopping process has said goodbye, and so closes its node at this instant. */
+    static boolean isGone(Instance instance) {
+        return instance.phase() != Instance.Phase.RUNNING
+                && Lifecycle.of(instance.cluster()).phase() == Lifecycle.Phase.GONE;
     }
 
     private static boolean bothSpared(Stage stage, Instance one, Instance other, Duration since, Set<Kind> kinds) {

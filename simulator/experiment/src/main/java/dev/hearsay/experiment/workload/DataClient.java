@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.workload;
 
+import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.state.StateOverrun;
@@ -89,9 +90,10 @@ final class DataClient {
         operation.cell.busy = false;
         if (failure == null) {
             model.acknowledged(process, operation);
-        } else if (failure instanceof StateOverrun) {
+        } else if (failure instanceof StateOverrun
+                || (failure instanceof NodeLeavingException && process.phase() != Instance.Phase.RUNNING)) {
             operation.cell.history.remove(operation);
-        } else {
+        } else if (!Conditions.isGone(process)) {
             throw model.violation(process, "a write has failed: " + failure, operation);
         }
     }

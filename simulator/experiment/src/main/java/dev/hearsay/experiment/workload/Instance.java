@@ -45,8 +45,13 @@ public interface Instance {
     /** Returns whether it is frozen. A frozen application must not call its node. */
     boolean isPaused();
 
-    /** Returns whether its application can work: it is neither paused nor stopping. */
+    /** Returns whether its application can work: it does so until it ends, unless it is paused. */
     default boolean isActive() {
+        return isUp() && !isPaused();
+    }
+
+    /** Returns whether it works, and has not been told to stop. */
+    default boolean isStaying() {
         return phase() == Phase.RUNNING && !isPaused();
     }
 

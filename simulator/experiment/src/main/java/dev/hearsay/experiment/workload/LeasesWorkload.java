@@ -239,7 +239,8 @@ public final class LeasesWorkload implements WorkloadType {
         private Excuse obstacle() {
             Duration since = stage.now().minusMillis(250);
             int voters = settings.voters(stage.machines());
-            List<Instance> voting = stage.active().stream()
+            List<Instance> voting = stage.instances().stream()
+                    .filter(Instance::isStaying)
                     .filter(instance -> instance.machine() < voters)
                     .toList();
             List<Instance> majority = voting.stream()
@@ -310,7 +311,8 @@ public final class LeasesWorkload implements WorkloadType {
 
         @Override
         public void verify() {
-            List<Instance> all = stage.active();
+            List<Instance> all =
+                    stage.instances().stream().filter(Instance::isStaying).toList();
             boolean together = all.stream()
                     .allMatch(one -> all.stream()
                             .allMatch(other ->

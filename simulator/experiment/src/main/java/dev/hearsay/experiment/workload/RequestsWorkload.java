@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>a reply belongs to its request, and one sender's messages are handled in order;
  *   <li>each future completes within its timeout, unless the caller is stalled;
  *   <li>a call between sound members that know each other succeeds. After a fault, the calls that find a link dead may
- *       fail, within ten seconds of the first.
+ *       fail, within ten seconds of the first;
+ *   <li>a process that leaves finishes its handlers, and their replies arrive.
  * </ul>
  */
 public final class RequestsWorkload implements WorkloadType {
@@ -92,6 +94,9 @@ public final class RequestsWorkload implements WorkloadType {
         final boolean acquainted;
 
         boolean handled;
+
+        @Nullable Instance handledBy;
+
         boolean refused;
         boolean complete;
 
@@ -170,6 +175,13 @@ public final class RequestsWorkload implements WorkloadType {
         }
 
         @Override
+        public CompletionStage<?> stopping(Instance leaver) {
+            Runnable callIt = () -> stage.atAnyActive(from -> call(new Pair(from, leaver), false));
+            stage.untilEnd(leaver, callIt);
+            return CompletableFuture.completedFuture(null);
+        }
+
+        @Override
         public void verify() {
             for (Call call : calls) {
                 if (!call.complete
@@ -230,6 +242,7 @@ public final class RequestsWorkload implements WorkloadType {
                 report(at, "a message is handled after a later one", call);
             }
             call.handled = true;
+            call.handledBy = at;
             return call.handlerMillis;
         }
 
@@ -264,7 +277,24 @@ public final class RequestsWorkload implements WorkloadType {
                     && failure != null
                     && !(call.outlastsTimeout() && failure instanceof RequestTimeoutException)) {
                 report(from, "a call between sound members fails\n" + failure, call);
+            } else if (call.handledBy != null
+                    && leaves(call.handledBy)
+                    && stage.owes(
+                            Promise.LEAVE_FINISHES_CALLS, excuseForLeave(call).or(stalled))
+                    && failure instanceof MemberUnreachableException) {
+                report(call.handledBy, "a leave has dropped a call that it had accepted\n" + failure, call);
             }
+        }
+
+        private static boolean leaves(Instance process) {
+            return process.phase() == Instance.Phase.STOPPING || process.phase() == Instance.Phase.LEFT;
+        }
+
+        private Excuse excuseForLeave(Call call) {
+            Instance from = call.pair.from;
+            return Conditions.ended(from, from)
+                    .or(faults(new Pair(from, requireNonNull(call.handledBy)), call.began.minus(deadLink)))
+                    .or(Excuse.FULL_LINK.when(othersMayFillUplink()));
         }
 
         private Excuse excuse(Call call, @Nullable Throwable failure, Duration probed) {

@@ -117,6 +117,9 @@ final class SharedDataRun implements WorkloadRun {
                 results.add(client.perform(process, cell, false, 0));
             }
         }
+        if (settings.writes() > 0) {
+            stage.untilEnd(process, () -> act(process));
+        }
         Writer writer = writers.get(process.id());
         writer.onLeft = deadlines.leaving(process, client.operations(process), stateBytes);
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new));

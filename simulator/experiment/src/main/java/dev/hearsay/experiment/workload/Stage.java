@@ -72,7 +72,7 @@ public interface Stage {
         });
     }
 
-    /** At this interval, while {@link #working()}, has a random process act that is neither paused nor stopping. */
+    /** At this interval, while {@link #working()}, has a random process act that is not paused. */
     default void work(Duration interval, Consumer<Instance> action) {
         after(interval, () -> {
             if (working()) {
@@ -80,6 +80,17 @@ public interface Stage {
                 work(interval, action);
             }
         });
+    }
+
+    /** Runs the action every few milliseconds at first, and then ever less often, until the process ends. A leave is short. */
+    default void untilEnd(Instance stopping, Runnable action) {
+        for (long millis = 1; millis < 60_000; millis += 1 + millis / 2) {
+            after(Duration.ofMillis(millis), () -> {
+                if (stopping.isActive()) {
+                    action.run();
+                }
+            });
+        }
     }
 
     /** Returns the times at which the scenario's faults begin and end, ascending. Work close to them finds the most. */
