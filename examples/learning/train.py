@@ -18,6 +18,7 @@ import urllib.parse
 import urllib.request
 import warnings
 from collections.abc import Iterator
+from email.message import Message
 from pathlib import Path
 from typing import NamedTuple
 
@@ -37,6 +38,11 @@ class Images(NamedTuple):
         return Images(self.pixels[indices], self.labels[indices])
 
 
+class Answer(NamedTuple):
+    body: bytes
+    headers: Message
+
+
 class Agent:
     """One run's model at a Hearsay agent."""
 
@@ -45,23 +51,28 @@ class Agent:
         self.url = f"http://{address}/v1/models"
         self.opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
+    def start(self, model: torch.nn.Module, members: int) -> int:
+        """Waits for the members, loads the model to train, and returns how many steps this member has taken."""
+        return int(self.exchange(model, f"start?smooth=true&wait=10m&min={members}")["Hearsay-Calls"])
+
     def average(self, model: torch.nn.Module, samples: int) -> None:
         self.exchange(model, f"average?smooth=true&samples={samples}")
 
     def finish(self, model: torch.nn.Module) -> None:
         self.exchange(model, "finish?smooth=true&wait=10m")
 
-    def exchange(self, model: torch.nn.Module, action: str) -> None:
-        merged = self.call(f"/{self.name}/{action}", save(model.state_dict()), "application/octet-stream")
-        model.load_state_dict(load(merged))
+    def exchange(self, model: torch.nn.Module, action: str) -> Message:
+        answer = self.call(f"/{self.name}/{action}", save(model.state_dict()), "application/octet-stream")
+        model.load_state_dict(load(answer.body))
+        return answer.headers
 
     def judge(self, model: torch.nn.Module, images: Images) -> None:
         """Scores the own model and a random member's, on images that never leave this process."""
         self.score({"metric": "accuracy", "value": accuracy(model, images)})
-        member = random.choice(json.loads(self.call(f"?name={self.name}"))["models"][0]["offers"])["member"]
+        member = random.choice(json.loads(self.call(f"?name={self.name}").body)["models"][0]["offers"])["member"]
         theirs = network()
         try:
-            theirs.load_state_dict(load(self.call(f"/{self.name}?member={member}")))
+            theirs.load_state_dict(load(self.call(f"/{self.name}?member={member}").body))
         except urllib.error.HTTPError as error:
             print(f"cannot judge {member}: {error.read().decode()}", file=sys.stderr)
         else:
@@ -70,11 +81,11 @@ class Agent:
     def score(self, score: dict[str, object]) -> None:
         self.call(f"/{self.name}/scores", json.dumps(score).encode())
 
-    def call(self, path: str, body: bytes | None = None, content_type: str = "application/json") -> bytes:
+    def call(self, path: str, body: bytes | None = None, content_type: str = "application/json") -> Answer:
         with self.opener.open(urllib.request.Request(self.url + path, body, {"Content-Type": content_type})) as answer:
             if "Hearsay-Warning" in answer.headers:
                 warnings.warn(answer.headers["Hearsay-Warning"], stacklevel=1)
-            return bytes(answer.read())
+            return Answer(answer.read(), answer.headers)
 
 
 def network() -> torch.nn.Module:
@@ -116,11 +127,13 @@ def share(images: Images, member: int, args: argparse.Namespace) -> Images:
     return images.pick(order[owners == member])
 
 
-def steps(model: torch.nn.Module, images: Images, args: argparse.Namespace) -> Iterator[int]:
-    """Trains on all but the held-out images, and yields the number of samples after each step."""
+def steps(model: torch.nn.Module, images: Images, args: argparse.Namespace, done: int = 0) -> Iterator[int]:
+    """Trains on all but the held-out images, and yields the number of samples after each step that is not done."""
     for epoch in range(args.epochs):
         order = HELD_OUT + torch.randperm(len(images.labels) - HELD_OUT)[: args.images]
         for step, indices in enumerate(order.tensor_split(STEPS_PER_EPOCH)):
+            if epoch * STEPS_PER_EPOCH + step < done:
+                continue
             train(model, images.pick(indices), args.rate * (1 - (epoch + step / STEPS_PER_EPOCH) / args.epochs))
             yield len(indices)
 
@@ -143,19 +156,25 @@ def run_member(model: torch.nn.Module, test: Images, args: argparse.Namespace) -
     agent = Agent(args.agent, args.name) if args.agent else None
     if args.all_reduce:
         torch.distributed.init_process_group("gloo", args.all_reduce, world_size=args.members, rank=args.member)
+    done = agent.start(model, args.min or args.members) if agent else 0
     start = time.monotonic()
-    for step, samples in enumerate(steps(model, images, args), 1):
+
+    def report(epoch: int) -> None:
         if agent:
-            time.sleep(max(0, start + step * args.step_seconds - time.monotonic()))
+            agent.judge(model, images.pick(torch.arange(HELD_OUT)))
+        print(epoch, accuracy(model, test), flush=True)
+
+    for step, samples in enumerate(steps(model, images, args, done), done + 1):
+        if agent:
+            time.sleep(max(0, start + (step - done) * args.step_seconds - time.monotonic()))
             agent.average(model, samples)
-            if step == args.epochs * STEPS_PER_EPOCH:
-                agent.finish(model)
         elif args.all_reduce:
             all_reduce(model, args.members)
-        if step % STEPS_PER_EPOCH == 0:
-            if agent:
-                agent.judge(model, images.pick(torch.arange(HELD_OUT)))
-            print(step // STEPS_PER_EPOCH, accuracy(model, test), flush=True)
+        if step % STEPS_PER_EPOCH == 0 and step < args.epochs * STEPS_PER_EPOCH:
+            report(step // STEPS_PER_EPOCH)
+    if agent:
+        agent.finish(model)
+    report(args.epochs)
 
 
 def arguments() -> argparse.Namespace:
@@ -169,6 +188,7 @@ def arguments() -> argparse.Namespace:
     parser.add_argument("--rate", type=float, default=0.3, help="the learning rate falls from this to zero")
     parser.add_argument("--step-seconds", type=float, default=0, help="with --agent: plays a machine that is this slow")
     parser.add_argument("--name", default="fashion", help="with --agent: the model's name; a new one for each run")
+    parser.add_argument("--min", type=int, help="with --agent: how many members the start waits for; all by default")
     parser.add_argument("--seed", type=int, default=1, help="decides shares and first weights; equal for all members")
     together = parser.add_mutually_exclusive_group()
     together.add_argument("--agent", metavar="HOST:PORT", help="the HTTP address of this member's agent")

@@ -236,9 +236,9 @@ final class Averaging {
     }
 
     private void finish() {
-        List<String> members =
-                sources.stream().map(source -> source.offer.member()).toList();
-        String warning = method.isFinal ? null : model.peers.onCallEnded(members, skipped);
+        List<Offer> offers = sources.stream().map(source -> source.offer).toList();
+        List<String> members = offers.stream().map(Offer::member).toList();
+        String warning = method.isFinal ? null : model.peers.onCallEnded(offers, skipped);
         if (sources.isEmpty()) {
             result.complete(new Merge(own.tensors(), own.age(), members, skipped, warning));
             return;

@@ -21,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  * fields of a word, and malformed facts.
  *
  * <pre>
- * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES SAMPLES STAGE   the first two in hexadecimal; 0.3 has only four
- * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...                  a fact of the judge, the latest last
+ * hearsay.model/MODEL                 LAYOUT VERSION AGE BYTES SAMPLES STAGE [PLACEHOLDER]   the first two in hexadecimal; 0.3 has only four
+ * hearsay.score/MODEL|METRIC|MEMBER   AGE:VALUE AGE:VALUE ...                                a fact of the judge, the latest last
  * </pre>
  */
 final class Facts {
     private static final String MODEL = "hearsay.model/";
     private static final String SCORE = "hearsay.score/";
     private static final String SEPARATOR = "|";
+    private static final String PLACEHOLDER = "PLACEHOLDER";
     private static final int MAX_NAME_BYTES = 64;
 
     private Facts() {}
@@ -54,7 +55,7 @@ final class Facts {
         HexFormat hex = HexFormat.of();
         String text = hex.toHexDigits(version.layout().hash()) + " " + hex.toHexDigits(version.id()) + " "
                 + version.age() + " " + version.tensors().size() + " " + version.samples() + " "
-                + version.stage().name();
+                + version.stage().name() + (version.placeholder() ? " " + PLACEHOLDER : "");
         return state.fact(MODEL + model, text.getBytes(UTF_8));
     }
 
@@ -75,7 +76,8 @@ final class Facts {
                             Long.parseLong(words[2]),
                             Long.parseLong(words[3]),
                             words.length < 6 ? Offer.UNKNOWN_SAMPLES : Math.max(0, Long.parseLong(words[4])),
-                            words.length < 6 ? Stage.TRAINING : Stage.valueOf(words[5]));
+                            words.length < 6 ? Stage.TRAINING : Stage.valueOf(words[5]),
+                            words.length > 6 && words[6].equals(PLACEHOLDER));
         } catch (IllegalArgumentException malformed) {
             return null;
         }

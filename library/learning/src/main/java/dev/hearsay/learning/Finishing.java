@@ -1,12 +1,10 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.internal.NodeTime;
 import dev.hearsay.learning.Standing.Role;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -29,27 +27,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Steps run one after another. Only {@link #answer} runs beside them.
  */
-final class Finishing {
-    private static final Duration POLL = Duration.ofMillis(250);
-
-    /** After a failure. Several polls long, so that the enlisted become free for another collector. */
-    private static final Duration RETRY = Duration.ofSeconds(3);
-
-    /** How often a collector tries again before it leaves out a member that waits. A guess. */
-    private static final int MAX_RETRIES = 3;
-
-    final CompletableFuture<FinalModel> result;
-
+final class Finishing extends WaitingCall<FinalModel> {
     private final Cluster cluster;
-    private final NodeTime time;
     private final String self;
     private final LocalModel model;
     private final LocalModel.Posted own;
     private final Terms terms;
-    private final long deadline;
     private int retries;
     private int downloads;
-    private volatile CompletableFuture<?> awaited;
 
     private @Nullable String collector;
     private long enlistments;
@@ -59,23 +44,16 @@ final class Finishing {
     record Terms(Duration limit, int minMembers, Trust trust, boolean smooth) {}
 
     Finishing(Cluster cluster, LocalModel model, LocalModel.Posted own, Terms terms) {
+        super(cluster, terms.limit);
         this.cluster = cluster;
-        this.time = cluster.feature(NodeTime.class);
         this.self = cluster.self().name();
         this.model = model;
         this.own = own;
         this.terms = terms;
-        this.deadline = time.nanoTime() + terms.limit.toNanos();
-        this.result = Models.newFuture(cluster);
-        this.awaited = result;
     }
 
     void start() {
-        var unused = result.whenComplete((made, failure) -> {
-            awaited.cancel(false);
-            model.settle();
-        });
-        after(POLL, this::look);
+        begin(this::look, model::settle);
     }
 
     synchronized Standing answer(String sender, boolean enlists) {
@@ -262,33 +240,6 @@ final class Finishing {
                 next.run();
             } else {
                 after(POLL, () -> handOut(made, checksum, index));
-            }
-        });
-    }
-
-    private boolean isLate() {
-        return time.nanoTime() - deadline >= 0;
-    }
-
-    private void after(Duration delay, Runnable step) {
-        then(time.after(delay), result::completeExceptionally, due -> step.run());
-    }
-
-    /** Takes the next step unless the call has ended. What a step throws ends the call. */
-    private <T> void then(CompletableFuture<T> future, Consumer<Throwable> onFailure, Consumer<T> onSuccess) {
-        awaited = future;
-        var unused = future.whenComplete((value, failure) -> {
-            if (result.isDone()) {
-                return;
-            }
-            try {
-                if (failure == null) {
-                    onSuccess.accept(value);
-                } else {
-                    onFailure.accept(failure);
-                }
-            } catch (RuntimeException | OutOfMemoryError e) {
-                result.completeExceptionally(e);
             }
         });
     }

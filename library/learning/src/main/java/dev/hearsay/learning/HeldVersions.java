@@ -37,14 +37,15 @@ final class HeldVersions {
      * @param id differs between posts, also across restarts unless the file is the same
      * @param age the samples that it has been trained on
      * @param samples those of them that this member has contributed
+     * @param placeholder whether it only shows that the member takes part: see {@link Starting}
      */
-    record Version(long id, long age, long samples, Stage stage, Tensors tensors, Layout layout) {
+    record Version(long id, long age, long samples, Stage stage, Tensors tensors, Layout layout, boolean placeholder) {
         int checksum() {
             return (int) id;
         }
 
         Offer offerOf(String member) {
-            return new Offer(member, layout.hash(), id, age, tensors.size(), samples, stage);
+            return new Offer(member, layout.hash(), id, age, tensors.size(), samples, stage, placeholder);
         }
     }
 

@@ -23,6 +23,7 @@ final class LocalModel {
     private final Cluster cluster;
     private long age;
     private long samples;
+    private long calls;
     private int posts;
     private boolean withdrawn;
     private @Nullable RunningMean mean;
@@ -31,6 +32,9 @@ final class LocalModel {
 
     /** Of the model in the latest closing call, to recognize a repetition. */
     private long closingChecksum = -1;
+
+    /** Counts down, so that a placeholder's id differs from that of every post. */
+    private int placeholderNumber;
 
     private volatile boolean unannounced;
 
@@ -80,20 +84,48 @@ final class LocalModel {
     /** The new version, and a future that completes when this member lists the model. It does not fail. */
     record Posted(Version version, CompletableFuture<?> listed) {}
 
+    /** Returns this member's last post. If there is none, it offers the model as a placeholder, and returns that. */
+    synchronized Version open(Checked model) {
+        settle();
+        Version previous = versions.current();
+        if (previous != null && !previous.placeholder()) {
+            checkTraining(previous);
+            checkLayout(model, previous);
+            return previous;
+        }
+        long id = (long) --placeholderNumber << Integer.SIZE | model.checksum;
+        return announce(new Version(id, 0, 0, Stage.TRAINING, model.tensors, model.layout, true))
+                .version();
+    }
+
+    private void checkTraining(Version own) {
+        if (own.stage() != Stage.TRAINING) {
+            throw new RunFinishedException(name, cluster.self().name(), own.stage());
+        }
+    }
+
+    void checkLayout(Checked model, Version own) {
+        if (own.layout().hash() != model.layout.hash()) {
+            throw new IllegalArgumentException(Layout.difference(model.tensors.header, own.tensors().header)
+                    + ": this member offers '" + name + "' with other tensors. Withdraw it, or use another name");
+        }
+    }
+
+    /** Returns how many copies this member has posted for averaging. */
+    synchronized long calls() {
+        return calls;
+    }
+
     /** Makes a model this member's offer, and announces it. */
     synchronized Posted post(Checked model, long newSamples, boolean smooth, Stage stage) {
         settle();
         Version previous = versions.current();
         if (previous != null) {
-            if (previous.stage() != Stage.TRAINING) {
-                throw new RunFinishedException(name, cluster.self().name(), previous.stage());
-            }
-            if (previous.layout().hash() != model.layout.hash()) {
-                throw new IllegalArgumentException(Layout.difference(model.tensors.header, previous.tensors().header)
-                        + ": this member offers '" + name + "' with other tensors. Withdraw it, or use another name");
-            }
+            checkTraining(previous);
+            checkLayout(model, previous);
             model.checkNoNewInfinity(previous);
         }
+        calls += stage == Stage.TRAINING ? 1 : 0;
         age = saturatedSum(age, newSamples);
         samples = saturatedSum(samples, newSamples);
         if (smooth && newSamples > 0) {
@@ -151,6 +183,10 @@ final class LocalModel {
         return finishing;
     }
 
+    synchronized boolean isWithdrawn() {
+        return withdrawn;
+    }
+
     synchronized @Nullable FinalModel finalModel() {
         return finalModel;
     }
@@ -165,11 +201,15 @@ final class LocalModel {
     }
 
     private Posted offer(Tensors tensors, Layout layout, long checksum, Stage stage) {
-        Version previous = versions.current();
         posts = posts % Integer.MAX_VALUE + 1;
         // A restarted member counts from 1 again. The checksum keeps a transfer from going on with that process's
         // model.
-        Version version = new Version((long) posts << Integer.SIZE | checksum, age, samples, stage, tensors, layout);
+        return announce(
+                new Version((long) posts << Integer.SIZE | checksum, age, samples, stage, tensors, layout, false));
+    }
+
+    private Posted announce(Version version) {
+        Version previous = versions.current();
         versions.post(version);
         CompletableFuture<?> announced = Facts.announce(cluster.state(), name, version)
                 .handle((done, failure) -> {

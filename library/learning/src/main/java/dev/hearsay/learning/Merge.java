@@ -44,7 +44,7 @@ public final class Merge {
         return skipped;
     }
 
-    /** Returns why this member trains alone, from the third call in a row that has merged nobody. */
+    /** Returns why this member trains alone, once several calls in a row have merged nobody, or only members that have finished. */
     public Optional<String> warning() {
         return Optional.ofNullable(warning);
     }

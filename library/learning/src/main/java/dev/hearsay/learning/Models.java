@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <pre>{@code
  * SharedModel model = Models.of(cluster).model("fashion");
- * while (training) {
+ * InitialModel first = model.start(weights, Duration.ofHours(1), 5).join();
+ * weights = first.tensors();
+ * for (long call = first.calls(); call < 100; call++) {
  *     weights = model.average(train(weights), 3000).join();
  * }
  * weights = model.finish(weights, 0, Duration.ofHours(1), 5).join().tensors();
@@ -89,16 +91,28 @@ public final class Models {
                 .isPresent();
     }
 
+    synchronized CompletableFuture<InitialModel> start(String name, LocalModel.Checked checked, Starting.Terms terms) {
+        LocalModel model = enterRun(name);
+        Starting call = new Starting(this, model, model.open(checked), terms);
+        call.start();
+        return call.result;
+    }
+
+    /** Takes back the offer of a failed start, unless a later call has replaced it. */
+    synchronized void withdrawPlaceholder(LocalModel model, HeldVersions.Version placeholder) {
+        if (placeholder.equals(model.versions.current()) && offered.remove(model.name, model)) {
+            model.withdraw();
+            var unused = Facts.withdraw(cluster.state(), model.name);
+        }
+    }
+
     CompletableFuture<Merge> merge(
             String name, LocalModel.Checked checked, long samples, WirePrecision precision, Settings settings) {
         LocalModel model;
         LocalModel.Posted posted;
         // With the lock of withdraw, so that the fact is there exactly if the model is.
         synchronized (this) {
-            if (!offered.containsKey(name)) {
-                checkNotFinished(name);
-            }
-            model = local(name);
+            model = enterRun(name);
             posted = model.post(checked, samples, settings.smooth(), Stage.TRAINING);
         }
         Averaging averaging =
@@ -116,8 +130,15 @@ public final class Models {
         return averaging.result;
     }
 
+    private LocalModel enterRun(String name) {
+        if (!offered.containsKey(name)) {
+            checkNotFinished(name);
+        }
+        return local(name);
+    }
+
     /** A member that begins after others have finished belongs to a new run, and must not inherit their model. */
-    private void checkNotFinished(String name) {
+    void checkNotFinished(String name) {
         for (Offer offer : model(name).offers()) {
             if (offer.stage() == Stage.FINISHED
                     && !offer.member().equals(cluster.self().name())) {
@@ -149,9 +170,13 @@ public final class Models {
                     .thenCombine(scores.withdraw(Facts.scorePrefix(name)), (offer, given) -> offer);
         }
         if (closing != null) {
-            closing.result.completeExceptionally(new IllegalStateException("model '" + name + "' was withdrawn"));
+            closing.result.completeExceptionally(withdrawn(name));
         }
         return written;
+    }
+
+    static IllegalStateException withdrawn(String name) {
+        return new IllegalStateException("model '" + name + "' was withdrawn");
     }
 
     Optional<FinalModel> finalModel(String name) {

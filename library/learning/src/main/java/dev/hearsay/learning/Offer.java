@@ -11,12 +11,23 @@ public final class Offer {
     final long layout;
     final long version;
 
+    /** Whether the member has only called {@link SharedModel#start}. */
+    final boolean placeholder;
+
     private final String member;
     private final long age;
     private final long size;
     private final Stage stage;
 
-    Offer(String member, long layout, long version, long age, long size, long samples, Stage stage) {
+    Offer(
+            String member,
+            long layout,
+            long version,
+            long age,
+            long size,
+            long samples,
+            Stage stage,
+            boolean placeholder) {
         this.member = member;
         this.layout = layout;
         this.version = version;
@@ -24,6 +35,7 @@ public final class Offer {
         this.size = size;
         this.samples = samples;
         this.stage = stage;
+        this.placeholder = placeholder;
     }
 
     boolean isOfRelease03() {

@@ -44,6 +44,9 @@ final class PeerChoice {
     /** Trainers do not start at the same moment, so the first calls may well find nobody. */
     private static final int LONELY_CALLS = 3;
 
+    /** Some member is the last in every run, so this share of its calls may find the others finished. A guess. */
+    private static final int HARMLESS_LATE_PERCENT = 10;
+
     static final String OTHER_LAYOUT = "its tensors have other names, types or shapes";
 
     private final Cluster cluster;
@@ -51,6 +54,8 @@ final class PeerChoice {
     private final Map<String, History> histories = new HashMap<>();
     private long calls;
     private long lonelyCalls;
+    private long lateCalls;
+    private boolean warnedAlone;
 
     /** The members to pull from, and why others were passed over. */
     record Chosen(List<Offer> peers, SortedMap<String, String> skipped) {}
@@ -120,6 +125,9 @@ final class PeerChoice {
         if (offer.layout != own.layout().hash()) {
             return OTHER_LAYOUT;
         }
+        if (offer.placeholder) {
+            return "it has not posted since it started";
+        }
         // The announcement can lag behind the version that was pulled.
         if (history != null
                 && offer.stage() == Stage.TRAINING
@@ -153,9 +161,29 @@ final class PeerChoice {
         history.warned = false;
     }
 
-    /** Returns a warning if several calls in a row have merged nobody, and logs the first. */
-    synchronized @Nullable String onCallEnded(List<String> merged, SortedMap<String, String> skipped) {
+    /** Returns a warning if several calls in a row have merged no member that trains, and logs the first. */
+    synchronized @Nullable String onCallEnded(List<Offer> merged, SortedMap<String, String> skipped) {
+        boolean late = !merged.isEmpty() && merged.stream().noneMatch(offer -> offer.stage() == Stage.TRAINING);
         lonelyCalls = merged.isEmpty() ? lonelyCalls + 1 : 0;
+        lateCalls = late ? lateCalls + 1 : 0;
+        String warning = late ? lateWarning() : lonelyWarning(skipped);
+        if (warning != null && !warnedAlone) {
+            log.warn("Training alone: {}", warning);
+        }
+        warnedAlone = warning != null;
+        return warning;
+    }
+
+    private @Nullable String lateWarning() {
+        if (lateCalls < LONELY_CALLS || lateCalls * 100 <= calls * HARMLESS_LATE_PERCENT) {
+            return null;
+        }
+        return "model '" + model + "' has merged only finished members for " + LONELY_CALLS + " calls or more, and"
+                + " their models hold it back. Make all trainers wait for a late one with the min of start, and for a"
+                + " slow one with pace";
+    }
+
+    private @Nullable String lonelyWarning(SortedMap<String, String> skipped) {
         if (lonelyCalls < LONELY_CALLS) {
             return null;
         }
@@ -165,12 +193,8 @@ final class PeerChoice {
                 < 2;
         String absence =
                 alone ? "this member is alone in its cluster" : "no other live member offers a model of this name";
-        String warning = "model '" + model + "' has merged nobody for " + LONELY_CALLS + " calls or more: "
+        return "model '" + model + "' has merged nobody for " + LONELY_CALLS + " calls or more: "
                 + (skipped.isEmpty() ? absence : Merge.describe(skipped));
-        if (lonelyCalls == LONELY_CALLS) {
-            log.warn("Training alone: {}", warning);
-        }
-        return warning;
     }
 
     synchronized void onNoAnswer(String member) {

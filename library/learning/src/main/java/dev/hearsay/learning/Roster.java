@@ -11,6 +11,9 @@ import java.util.TreeMap;
 
 /** The members of a run at one moment, sorted by what their announcements mean for this member. */
 final class Roster {
+    /** The live members with this member's layout, in any stage. Ordered by name, with this member. */
+    final List<Offer> present = new ArrayList<>();
+
     /** Ordered by name, with this member. */
     final List<Offer> waiting = new ArrayList<>();
 
@@ -38,7 +41,15 @@ final class Roster {
             skipped.put(member, "it has failed or left");
         } else if (offer.layout != own.layout().hash()) {
             skipped.put(member, PeerChoice.OTHER_LAYOUT);
-        } else if (offer.isOfRelease03()) {
+        } else {
+            present.add(offer);
+            addByStage(offer);
+        }
+    }
+
+    private void addByStage(Offer offer) {
+        String member = offer.member();
+        if (offer.isOfRelease03()) {
             skipped.put(member, "it runs release 0.3, which has no closing call");
         } else if (offer.stage() == Stage.TRAINING) {
             training.add(offer);

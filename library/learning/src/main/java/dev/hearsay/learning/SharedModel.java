@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * and merged on the application's executor.
  */
 public final class SharedModel {
-    /** The longest limit of {@link #finish} and {@link #withPace}. */
+    /** The longest limit of {@link #start}, {@link #finish} and {@link #withPace}. */
     public static final Duration LONGEST_WAIT = Duration.ofDays(30);
 
     /** The most members whose models make a final model. One of them holds 1 MiB for each meanwhile. */
@@ -68,9 +68,37 @@ public final class SharedModel {
         return limit;
     }
 
+    private static void checkMinMembers(int minMembers) {
+        if (minMembers < 1 || minMembers > MAX_FINAL_MEMBERS) {
+            throw new IllegalArgumentException("minMembers is " + minMembers + ": must be 1 to " + MAX_FINAL_MEMBERS);
+        }
+    }
+
     /** Returns the model's name. */
     public String name() {
         return name;
+    }
+
+    /**
+     * Begins or resumes this member's training. It waits for the other trainers, and returns the model to train: this member's last post,
+     * or else a peer's, or else the one given. Peers are tried by falling age; with {@link Trust#NONE}, the highest age comes last.
+     *
+     * <p>A live member counts from its first call with the same tensor names, types and shapes, and {@link #finish} waits for it from then
+     * on. If this call fails or is cancelled, a member that has posted nothing stops counting.
+     *
+     * @param tensors the first weights, which should be equal on all members, or a checkpoint
+     * @param limit how long to wait for other trainers, from zero to 30 days. A transfer takes its own time
+     * @param minMembers how many members must take part, this one included; 1 to 256
+     * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if peers have posted and none delivers, with
+     *     {@link RunFinishedException} if the run finishes before this member has posted, and with {@link IllegalStateException} if the
+     *     model is withdrawn or the node closes
+     * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
+     * @throws IllegalStateException as {@link #average} does, which includes {@link RunFinishedException}
+     */
+    public CompletableFuture<InitialModel> start(Tensors tensors, Duration limit, int minMembers) {
+        checkMinMembers(minMembers);
+        return models.start(
+                name, check(tensors, 0), new Starting.Terms(checkLimit(limit), minMembers, settings.trust()));
     }
 
     /**
@@ -117,9 +145,7 @@ public final class SharedModel {
      * @throws RunFinishedException if another closing call of this member is under way, or has succeeded with another copy
      */
     public CompletableFuture<FinalModel> finish(Tensors tensors, long samples, Duration limit, int minMembers) {
-        if (minMembers < 1 || minMembers > MAX_FINAL_MEMBERS) {
-            throw new IllegalArgumentException("minMembers is " + minMembers + ": must be 1 to " + MAX_FINAL_MEMBERS);
-        }
+        checkMinMembers(minMembers);
         return models.finish(
                 name,
                 check(tensors, samples),
@@ -179,6 +205,11 @@ public final class SharedModel {
         boolean isSelf = member.equals(cluster.self().name());
         Offer offer = isSelf ? null : Facts.offer(cluster.state().snapshot(), member, name);
         return offer != null ? offer.age() : own != null ? own.age() : 0;
+    }
+
+    /** Returns whether this member offers the model, and so holds it in memory. */
+    public boolean isOffered() {
+        return models.own(name) != null;
     }
 
     /** Returns what the live members offer, ordered by member. Immutable. */

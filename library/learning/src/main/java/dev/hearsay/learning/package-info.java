@@ -3,6 +3,7 @@
  * {@link dev.hearsay.learning.Models}.
  *
  * <pre>
+ * SharedModel.start    -&gt;  Starting      waits for the Roster, and picks the model to train
  * SharedModel.average  -&gt;  LocalModel    keeps the model as this member's offer; Facts announces it
  *                          PeerChoice    picks three members with the same Layout
  *                          Averaging     pulls their offers block by block (Transfer, Pull, Piece)

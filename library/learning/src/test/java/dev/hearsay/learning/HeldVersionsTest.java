@@ -12,7 +12,7 @@ class HeldVersionsTest {
     private final HeldVersions versions = new HeldVersions(() -> now);
 
     private void post(long id) {
-        versions.post(new HeldVersions.Version(id, 1, 1, Stage.TRAINING, twoPieces, layout));
+        versions.post(new HeldVersions.Version(id, 1, 1, Stage.TRAINING, twoPieces, layout, false));
     }
 
     private byte read(long version, int index) {

@@ -37,7 +37,7 @@ final class Samples {
     static HeldVersions offerUnchecked(Cluster cluster, Tensors tensors) {
         HeldVersions versions = new HeldVersions(() -> 0);
         HeldVersions.Version version =
-                new HeldVersions.Version(1, 1, 1, Stage.TRAINING, tensors, new Layout(tensors.header));
+                new HeldVersions.Version(1, 1, 1, Stage.TRAINING, tensors, new Layout(tensors.header), false);
         versions.post(version);
         cluster.onRequest(Pull.TYPE, request -> versions.answer(request.payload()));
         var unused = Facts.announce(cluster.state(), "m", version);

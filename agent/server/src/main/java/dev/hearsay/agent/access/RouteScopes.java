@@ -36,7 +36,7 @@ public final class RouteScopes {
         OWN.add(Scope.ADMIN, "POST", """
                 /mcp join leave members/{name}/force-leave events queries state/sets/{set}/add
                 state/sets/{set}/remove state/counters/{name}/add tasks tasks/{id}/actions board/messages
-                board/notes models/{name}/average models/{name}/finish models/{name}/scores""");
+                board/notes models/{name}/start models/{name}/average models/{name}/finish models/{name}/scores""");
         OWN.add(Scope.ADMIN, "PUT", """
                 agent/tags agent/maintenance state/backup state/facts/{name} state/maps/{map}/{key}
                 state/sets/{set}/{element} state/registers/{name}""");

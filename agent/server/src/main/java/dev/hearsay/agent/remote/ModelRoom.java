@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Keeps clients' models from filling the agent's heap. A model can be in memory four times: as posted, as merged, and in two replaced
@@ -58,8 +59,11 @@ public final class ModelRoom {
         return smooth ? COPIES + 2 : COPIES;
     }
 
-    public void onWithdrawn(String model) {
-        offered.remove(model);
+    /** Frees the room of the models that are no longer offered. */
+    public void retain(Predicate<String> isOffered) {
+        for (String model : offered.keySet()) {
+            offered.computeIfPresent(model, (name, bytes) -> isOffered.test(name) ? bytes : null);
+        }
     }
 
     /**

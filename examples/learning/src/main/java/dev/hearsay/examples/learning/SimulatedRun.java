@@ -20,13 +20,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Members train and average in virtual time, with the code that runs over sockets. Each has its own clock: it starts at a random
- * moment, takes all its steps at its own speed, and then makes the closing call. The plan's seed decides everything.
+ * Members train and average in virtual time, with the code that runs over sockets. Each has its own clock: it begins at a random
+ * moment after the opening call, takes all its steps at its own speed, and then makes the closing call. The plan's seed decides everything.
  */
 public final class SimulatedRun {
     private static final Duration STEP = Duration.ofSeconds(12);
 
-    private static final Duration CLOSING_LIMIT = Duration.ofDays(1);
+    private static final Duration WAIT_LIMIT = Duration.ofDays(1);
 
     private final Plan plan;
     private final Fault fault;
@@ -57,7 +57,7 @@ public final class SimulatedRun {
         for (Trainer trainer : plan.trainers()) {
             members.add(new Member(members.size(), trainer));
         }
-        members.forEach(member -> member.stepAfter(random.nextDouble()));
+        members.forEach(member -> member.start(random.nextDouble()));
         List<Member> counted =
                 members.stream().filter(member -> !member.lies && !member.dies).toList();
         for (int step = 0; !counted.stream().allMatch(member -> member.accuracy.isDone()); step++) {
@@ -86,6 +86,14 @@ public final class SimulatedRun {
             this.dies = fault == Fault.TWO_KILLED && index >= plan.members() - 2;
         }
 
+        void start(double delayInSteps) {
+            then(model.start(trainer.network.save(), WAIT_LIMIT, plan.members()), first -> {
+                trainer.network.load(first.tensors());
+                steps = Math.toIntExact(first.calls());
+                stepAfter(delayInSteps);
+            });
+        }
+
         void step() {
             long samples = trainer.train(steps++) * (lies && fault == Fault.BOASTING_LIAR ? 1000L : 1);
             then(model.average(posted(), samples), merged -> {
@@ -106,7 +114,7 @@ public final class SimulatedRun {
         }
 
         void finish() {
-            then(model.finish(posted(), 0, CLOSING_LIMIT, 1), last -> {
+            then(model.finish(posted(), 0, WAIT_LIMIT, 1), last -> {
                 trainer.network.load(last.tensors());
                 trainer.report(index, steps, progress);
                 accuracy.complete(trainer.testAccuracy());

@@ -19,6 +19,7 @@ import dev.hearsay.agent.remote.ModelRoom;
 import dev.hearsay.agent.state.FinalModelFiles;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.learning.FinalModel;
+import dev.hearsay.learning.InitialModel;
 import dev.hearsay.learning.Merge;
 import dev.hearsay.learning.ModelTooLargeException;
 import dev.hearsay.learning.Models;
@@ -47,7 +48,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Averages, finishes, fetches and scores models. Their bodies are safetensors, and have the limit of {@link ModelRoom}. */
+/** Starts, averages, finishes, fetches and scores models. Their bodies are safetensors, and have the limit of {@link ModelRoom}. */
 final class ModelRoutes {
     private static final String MODEL = "/v1/models/{name}";
     private static final Duration DEFAULT_WAIT = Duration.ofHours(1);
@@ -78,6 +79,9 @@ final class ModelRoutes {
                         .parameter("name", "only the model of this name")
                         .parameter("history", "true to add each score's earlier values; false by default")
                         .answers(200, ModelsBody.class),
+                posting("/start", "Waits for the other trainers, and returns the model to train", this::start)
+                        .parameter("wait", "how long to wait for the other trainers; 1h by default")
+                        .parameter("min", "how many members must take part; 1 by default"),
                 posting("/average", "Offers a safetensors file, and averages it with peers'", this::average)
                         .required("samples", "how many samples it was trained on since the last call")
                         .parameter("wire", "exact, the default, or bf16: how peers send F32 values")
@@ -117,6 +121,16 @@ final class ModelRoutes {
         call.reply(200, ModelsBody.of(models(), call.parameter("name"), history));
     }
 
+    private void start(Call call) throws Problem, IOException {
+        SharedModel model = configuredModel(call);
+        Duration wait = limit(call, "wait", DEFAULT_WAIT);
+        int min = call.number("min", 1, 1, SharedModel.MAX_FINAL_MEMBERS);
+        InitialModel first = awaitTrainers(call, postToWait(call, tensors -> model.start(tensors, wait, min)));
+        call.response().header("Hearsay-Calls", first.calls()).header("Hearsay-Members", names(first.members()));
+        first.source().ifPresent(source -> call.response().header("Hearsay-Source", names(List.of(source))));
+        reply(call, first.tensors());
+    }
+
     private void average(Call call) throws Problem, IOException {
         SharedModel model = configuredModel(call).withPace(limit(call, "pace", Duration.ZERO));
         long samples = samples(call);
@@ -141,14 +155,8 @@ final class ModelRoutes {
         long samples = samples(call);
         Duration wait = limit(call, "wait", DEFAULT_WAIT);
         int min = call.number("min", 1, 1, SharedModel.MAX_FINAL_MEMBERS);
-        CompletableFuture<FinalModel> finishing;
-        // Not for the whole wait, which would block other calls. Once posted, the model has its room as an offer.
-        ModelRoom.Reservation reserved = reserveBody(call);
-        try {
-            finishing = post(call, tensors -> model.finish(tensors, samples, wait, min));
-        } finally {
-            reserved.release();
-        }
+        CompletableFuture<FinalModel> finishing =
+                postToWait(call, tensors -> model.finish(tensors, samples, wait, min));
         FinalModel made;
         try {
             made = awaitTrainers(call, finishing);
@@ -221,6 +229,8 @@ final class ModelRoutes {
     }
 
     private int bodyLimit(Call call) throws Problem {
+        Models models = models();
+        room.retain(name -> models.model(name).isOffered());
         return Math.min(maxBytes, room.limitFor(call.path("name"), smooths(call)));
     }
 
@@ -228,6 +238,17 @@ final class ModelRoutes {
         int limit = bodyLimit(call);
         String length = call.header("Content-Length");
         return reserve(() -> room.reserve(length == null ? limit : Math.min(limit, Long.parseLong(length))));
+    }
+
+    /** Reserves no room for the wait, which would block other calls. Once posted, the model has its room as an offer. */
+    private <T> CompletableFuture<T> postToWait(Call call, Function<Tensors, CompletableFuture<T>> offer)
+            throws Problem {
+        ModelRoom.Reservation reserved = reserveBody(call);
+        try {
+            return post(call, offer);
+        } finally {
+            reserved.release();
+        }
     }
 
     private <T> CompletableFuture<T> post(Call call, Function<Tensors, CompletableFuture<T>> offer) throws Problem {
@@ -275,7 +296,6 @@ final class ModelRoutes {
 
     private void withdraw(Call call) throws Problem, IOException {
         SharedModel model = model(call);
-        room.onWithdrawn(model.name());
         new StateCall(cluster, call).await(model.withdraw());
         call.reply(200, new WrittenBody(true));
     }
@@ -323,13 +343,19 @@ final class ModelRoutes {
     /** Waits without a limit: silence ends a transfer. */
     private static <T> T await(Call call, CompletableFuture<T> transfer) throws Problem {
         transfer.handle((result, failure) -> true).join();
-        return call.await(
-                transfer,
-                cause -> cause instanceof NoSuchElementException
-                        ? new Problem(404, "not_found", cause)
-                        : cause instanceof TooFewMembersException
-                                ? new Problem(409, "too_few_members", cause)
-                                : new Problem(502, "failed", cause));
+        return call.await(transfer, ModelRoutes::problem);
+    }
+
+    private static Problem problem(Throwable cause) {
+        if (cause instanceof NoSuchElementException) {
+            return new Problem(404, "not_found", cause);
+        }
+        if (cause instanceof TooFewMembersException) {
+            return new Problem(409, "too_few_members", cause);
+        }
+        return cause instanceof RunFinishedException
+                ? new Problem(409, "run_finished", cause)
+                : new Problem(502, "failed", cause);
     }
 
     private static ModelRoom.Reservation reserve(Supplier<ModelRoom.Reservation> attempt) throws Problem {

@@ -166,7 +166,7 @@ class ModelRoutesTest {
         ModelRoom room = new ModelRoom(5000);
         room.onOffered("a", 700, false);
         assertEquals(List.of(1000, 300), List.of(room.limitFor("a", false), room.limitFor("b", false)));
-        room.onWithdrawn("a");
+        room.retain(model -> false);
         assertEquals(1000, room.limitFor("b", false));
         room.reserve(1000).release();
         room.reserve(1000).release();
@@ -180,6 +180,26 @@ class ModelRoutesTest {
         host.flags.put(setting, List.of(value.toString()));
         server.close();
         server = Site.start(cluster, host, HttpLimits.DEFAULTS);
+    }
+
+    @Test
+    void startReturnsTheBodyAtFirstAndTheLastPostLater() throws Exception {
+        String start = "/v1/models/m/start?smooth=true";
+        byte[] fresh = constant(0).toBytes();
+        assertRefused(409, "the start needs 2 members, but has 1", post(start + "&min=2&wait=0s", fresh));
+        HttpResponse<byte[]> first = post(start, fresh);
+        assertArrayEquals(fresh, first.body());
+        assertEquals(List.of("0"), first.headers().allValues("Hearsay-Calls"));
+        assertEquals(List.of(), first.headers().allValues("Hearsay-Source"));
+
+        post(AVERAGE, constant(1).toBytes());
+        HttpResponse<byte[]> resumed = post(start, fresh);
+        assertEquals(constant(1), Tensors.read(resumed.body()));
+        assertEquals(List.of("1"), resumed.headers().allValues("Hearsay-Calls"));
+        assertEquals(List.of("one"), resumed.headers().allValues("Hearsay-Source"));
+
+        post("/v1/models/m/finish", fresh);
+        assertRefused(409, "Give a new run a new name", post(start, fresh));
     }
 
     @Test

@@ -1,0 +1,115 @@
+package dev.hearsay.learning;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.learning.HeldVersions.Version;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * One call of {@link SharedModel#start}. A member that has posted nothing offers the given model as a placeholder, so that the others count
+ * it and wait for it. Nobody merges or adopts a placeholder.
+ *
+ * <pre>
+ * look    too few members offer the model -&gt; look, or fail when the time is up
+ *         this member has posted -&gt; done, with that post
+ *         a peer has posted -&gt; adopt
+ *         otherwise -&gt; done, with the given model
+ * adopt   -&gt; done;  the download fails -&gt; look, which takes the next peer
+ * </pre>
+ */
+final class Starting extends WaitingCall<InitialModel> {
+    private final Models models;
+    private final Cluster cluster;
+    private final LocalModel model;
+    private final Version own;
+    private final long calls;
+    private final Terms terms;
+    private int downloads;
+
+    /** What the caller demands. */
+    record Terms(Duration limit, int minMembers, Trust trust) {}
+
+    Starting(Models models, LocalModel model, Version own, Terms terms) {
+        super(models.cluster, terms.limit);
+        this.models = models;
+        this.cluster = models.cluster;
+        this.model = model;
+        this.own = own;
+        this.calls = model.calls();
+        this.terms = terms;
+    }
+
+    void start() {
+        begin(this::look, () -> {
+            if (result.isCompletedExceptionally() && own.placeholder()) {
+                models.withdrawPlaceholder(model, own);
+            }
+        });
+    }
+
+    private void look() {
+        if (model.isWithdrawn()) {
+            throw Models.withdrawn(model.name);
+        }
+        if (own.placeholder()) {
+            models.checkNotFinished(model.name);
+        }
+        Roster roster = new Roster(cluster, model.name, own);
+        List<String> members = roster.present.stream().map(Offer::member).toList();
+        if (members.size() >= terms.minMembers) {
+            choose(sources(roster), members);
+        } else if (isLate()) {
+            roster.skipped.keySet().removeAll(members);
+            throw new TooFewMembersException("the start", terms.minMembers, members, roster.skipped);
+        } else {
+            after(POLL, this::look);
+        }
+    }
+
+    /** Returns the offers that may be adopted, by falling age. Without trust the highest age goes last: a liar would claim it. */
+    private List<Offer> sources(Roster roster) {
+        List<Offer> sources = new ArrayList<>(roster.present);
+        sources.removeIf(offer -> offer.placeholder);
+        sources.sort(Comparator.comparingLong(Offer::age).reversed());
+        if (terms.trust == Trust.NONE) {
+            Collections.rotate(sources, -1);
+        }
+        return sources;
+    }
+
+    private void choose(List<Offer> sources, List<String> members) {
+        if (!own.placeholder()) {
+            result.complete(new InitialModel(own.tensors(), cluster.self().name(), calls, members));
+        } else if (sources.isEmpty()) {
+            result.complete(new InitialModel(own.tensors(), null, calls, members));
+        } else {
+            adopt(sources, members);
+        }
+    }
+
+    private void adopt(List<Offer> sources, List<String> members) {
+        String peer = sources.get(downloads++ % sources.size()).member();
+        Consumer<Throwable> onFailure = failure -> {
+            if (downloads < sources.size() + MAX_RETRIES) {
+                after(RETRY, this::look);
+            } else {
+                result.completeExceptionally(failure);
+            }
+        };
+        then(Download.start(cluster, peer, model.name), onFailure, tensors -> {
+            try {
+                LocalModel.Checked checked = LocalModel.Checked.of(tensors);
+                model.checkLayout(checked, own);
+                checked.checkNoNewInfinity(own);
+                result.complete(new InitialModel(tensors, peer, calls, members));
+            } catch (IllegalArgumentException e) {
+                onFailure.accept(new IllegalArgumentException(
+                        "the model of member '" + Tensor.printable(peer) + "' is unusable: " + e.getMessage(), e));
+            }
+        });
+    }
+}
