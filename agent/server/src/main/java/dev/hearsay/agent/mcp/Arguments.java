@@ -31,6 +31,13 @@ record Arguments(Map<?, ?> values) {
         throw new Refusal(name + " must be a string. Put it in quotes.");
     }
 
+    /** Returns a stripped string that may have been sent as a number; empty if it is absent. */
+    String word(String name) {
+        return values.get(name) instanceof Number number
+                ? number.toString()
+                : text(name).strip();
+    }
+
     /** Returns a list of strings; empty if it is absent. */
     List<String> texts(String name) {
         Object value = has(name) ? values.get(name) : List.of();

@@ -315,16 +315,21 @@ final class Reports {
         if (!news.freePaths().isEmpty()) {
             advise(report, "Claim the free paths if you still need them.");
         }
+        if (news.unread() > 0) {
+            report.put("unread", news.unread());
+            advise(report, "Call wait again for what is unread.");
+        }
         if (!news.ready().isEmpty()) {
             advise(report, "When you are free, call claim for the next ready task.");
         } else if (news.outlook() != Outlook.ACTIVE) {
             advise(
                     report,
-                    (news.messages().isEmpty() ? "" : "Read the messages first. ")
+                    (news.messages().isEmpty() && news.unread() == 0 ? "" : "Read the messages first. ")
                             + news.outlook().advice());
         } else if (report.isEmpty()) {
             advise(report, "Nothing happened. " + news.outlook().advice());
         }
+        report.put("cursor", news.cursor());
         return report;
     }
 

@@ -53,7 +53,11 @@ enum Tool {
             new Parameter("text", Type.REQUIRED_TEXT, "The message."),
             new Parameter("to", Type.TEXT, "A name from status. Omit for all.")),
     WAIT(
-            "Waits for a message, a newly ready task, a lost claim, a path that you were refused, or the end of all work. Use it instead of polling, and whenever a result has unread.",
+            "Waits for a message, a newly ready task, a lost claim, a path that you were refused, or the end of all work. Use it instead of polling, and with seconds 0 whenever a result has unread. Always pass cursor.",
+            new Parameter(
+                    "cursor",
+                    Type.TEXT,
+                    "The cursor from your latest wait result, or 0 if you have none. It marks that result as read."),
             new Parameter("seconds", Type.NUMBER, "At most this long, 0 to 50. Default 50.")),
     NOTE_READ(
             "Reads a shared note, or lists the notes.",
@@ -72,6 +76,9 @@ enum Tool {
     }
 
     record Parameter(String name, Type type, String description) {}
+
+    /** Gemini CLI adds this argument to every tool to order its own calls, and passes it on. */
+    private static final String IGNORED_ARGUMENT = "wait_for_previous";
 
     private final String description;
 
@@ -139,7 +146,7 @@ enum Tool {
     Arguments arguments(Map<?, ?> given) {
         List<String> names = parameters.stream().map(Parameter::name).toList();
         for (Object name : given.keySet()) {
-            if (!names.contains(name.toString())) {
+            if (!names.contains(name.toString()) && !name.equals(IGNORED_ARGUMENT)) {
                 throw new Refusal(text() + " has no argument " + Refusal.quote(name.toString()) + ". Use "
                         + String.join(", ", names) + ".");
             }

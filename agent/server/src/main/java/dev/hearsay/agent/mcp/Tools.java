@@ -83,7 +83,7 @@ public final class Tools {
             Tool tool, Map<?, ?> arguments, String client, CompletableFuture<?> cancelled) {
         return introduce(client)
                 .thenCompose(open -> run(open, tool, tool.arguments(arguments), cancelled)
-                        .thenCompose(report -> withUnread(open, report)))
+                        .thenCompose(report -> tool == Tool.WAIT ? completedFuture(report) : withUnread(open, report)))
                 .thenCompose(report -> tool.reads() || tool == Tool.CLAIM || tool == Tool.WAIT
                         ? withWarnings(report)
                         : completedFuture(report))
@@ -146,7 +146,7 @@ public final class Tools {
             case SEND -> open.send(given.text("text"), given.text("to")).thenApply(Reports::sent);
             case WAIT -> {
                 int seconds = Math.min(MAX_WAIT_SECONDS, given.number("seconds", MAX_WAIT_SECONDS));
-                CompletableFuture<Board.News> news = open.await(Duration.ofSeconds(seconds));
+                CompletableFuture<Board.News> news = open.await(Duration.ofSeconds(seconds), given.word("cursor"));
                 var unused = cancelled.thenRun(() -> news.cancel(false));
                 yield news.thenApply(Reports::news);
             }

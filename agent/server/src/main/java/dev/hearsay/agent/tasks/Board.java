@@ -89,6 +89,8 @@ public final class Board implements AutoCloseable {
      *
      * @param freePaths paths that this member was refused, and that are free again
      * @param ready all tasks that are ready
+     * @param unread how many further messages and lost claims wait
+     * @param cursor differs for each answer
      */
     public record News(
             List<Item> messages,
@@ -96,7 +98,9 @@ public final class Board implements AutoCloseable {
             List<String> lostPaths,
             List<String> freePaths,
             List<Task> ready,
-            Outlook outlook) {}
+            Outlook outlook,
+            int unread,
+            String cursor) {}
 
     /** A task with its results, and the results of the tasks that come before it, by id. */
     public record Detail(Task task, List<Item> results, Map<String, List<Item>> earlier) {}
@@ -113,7 +117,6 @@ public final class Board implements AutoCloseable {
     private final Work work;
     private final Plan plan;
     private final List<Cluster.Subscription> subscriptions = new ArrayList<>();
-    private final List<CompletableFuture<News>> waiting = new ArrayList<>();
     private final List<Runnable> watchers = new CopyOnWriteArrayList<>();
     private final AtomicBoolean dirty = new AtomicBoolean();
     private boolean introduced;
@@ -137,7 +140,7 @@ public final class Board implements AutoCloseable {
         this.peers = new Peers(cluster, loop);
         this.notes = new Notes(cluster.state(), peers, author);
         this.mail = new Mail(cluster.state(), peers, author);
-        this.inbox = new Inbox(mail, this::changed);
+        this.inbox = new Inbox(mail, author, this::changed);
         this.work = new Work(cluster, loop, graph, peers, inbox, author);
         this.plan = new Plan(loop, graph, peers, work, mail, author);
     }
@@ -362,10 +365,21 @@ public final class Board implements AutoCloseable {
 
     /** Completes with the first news, or when the time is up. If the future is cancelled, the news stays for the next call. */
     public CompletableFuture<News> await(Duration atMost) {
+        return await(atMost, "");
+    }
+
+    /**
+     * Waits likewise, but the news stays unread until a later call passes its {@linkplain News#cursor cursor}.
+     *
+     * @param cursor that of the last news that the caller has seen. Any other text confirms nothing. If it is empty, the news
+     *     counts as read at once
+     */
+    public CompletableFuture<News> await(Duration atMost, String cursor) {
         CompletableFuture<News> news = new CompletableFuture<>();
         loop.execute(() -> {
-            waiting.add(news);
-            var timer = loop.schedule(() -> deliver(List.of(news), true), atMost.toNanos(), TimeUnit.NANOSECONDS);
+            Inbox.Wait wait = inbox.enter(news, cursor);
+            var timer =
+                    loop.schedule(() -> inbox.deliver(work::allTasks, wait), atMost.toNanos(), TimeUnit.NANOSECONDS);
             var unused = news.whenComplete((result, failure) -> timer.cancel(false));
             changed();
         });
@@ -485,16 +499,9 @@ public final class Board implements AutoCloseable {
                 work.dropLost();
                 work.paths.dropOverlappingPatterns();
                 inbox.taken(work.tasks.holders().keySet());
-                deliver(List.copyOf(waiting), false);
+                inbox.deliver(work::allTasks, null);
                 watchers.forEach(Runnable::run);
             });
         }
-    }
-
-    private void deliver(List<CompletableFuture<News>> to, boolean timeIsUp) {
-        if (!to.stream().allMatch(CompletableFuture::isDone)) {
-            inbox.deliver(to, work.allTasks(), timeIsUp);
-        }
-        waiting.removeIf(CompletableFuture::isDone);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -118,13 +119,14 @@ final class Mail {
                 .toList();
     }
 
-    /** Returns this member's unread messages with their keys, the oldest first. */
-    List<Map.Entry<String, Item>> unread() {
+    /** Returns the keys of this member's unread messages, the oldest first. */
+    List<String> unread() {
         Map<String, Item> all = messages.all();
         read.retainAll(all.keySet());
         return all.entrySet().stream()
                 .filter(entry -> !read.contains(entry.getKey()) && isForUs(entry.getKey(), entry.getValue()))
                 .sorted(Comparator.comparingLong(entry -> entry.getValue().at()))
+                .map(Map.Entry::getKey)
                 .toList();
     }
 
@@ -134,9 +136,16 @@ final class Mail {
                 : message.to().equals(author.name);
     }
 
-    void markRead(String key, Item message) {
-        read.add(key);
-        var unused = message.to().isEmpty() ? receipts.put(receipt(key), author.item(""), LIFE) : messages.remove(key);
+    Optional<Item> find(String key) {
+        return Optional.ofNullable(messages.get(key));
+    }
+
+    void markRead(String key) {
+        Item message = messages.get(key);
+        if (message != null && read.add(key)) {
+            var unused =
+                    message.to().isEmpty() ? receipts.put(receipt(key), author.item(""), LIFE) : messages.remove(key);
+        }
     }
 
     private String receipt(String key) {

@@ -108,7 +108,7 @@ public final class Agents {
         while (done(client).size() < PLAN.size()) {
             Optional<JsonNode> task = client.call("claim", Map.of());
             if (task.isEmpty()) {
-                client.call("wait", Map.of());
+                client.awaitNews();
                 continue;
             }
             String title = task.get().get("untrusted_title").asText();
@@ -118,7 +118,7 @@ public final class Agents {
                     .orElseThrow()
                     .path;
             while (client.call("claim", Map.of("paths", List.of(path))).isEmpty()) {
-                client.call("wait", Map.of());
+                client.awaitNews();
             }
             log.accept(name + " starts:    " + title);
             Thread.sleep(WORK_MILLIS);

@@ -22,6 +22,7 @@ final class McpClient implements AutoCloseable {
     private final Process server;
     private final BufferedReader answers;
     private int lastId;
+    private String cursor = "0";
 
     McpClient(List<String> command) throws IOException {
         this.server = new ProcessBuilder(command)
@@ -45,6 +46,14 @@ final class McpClient implements AutoCloseable {
         return result.get("isError").asBoolean()
                 ? Optional.empty()
                 : Optional.of(JSON.readTree(result.at("/content/0/text").asText()));
+    }
+
+    /** Calls {@code wait}. The cursor marks the previous answer as read. */
+    void awaitNews() throws IOException {
+        cursor = call("wait", Map.of("cursor", cursor))
+                .orElseThrow()
+                .get("cursor")
+                .asText();
     }
 
     /** Ends the server as {@code kill -9} does. */
