@@ -64,12 +64,13 @@ final class Signing {
     /** Signs a message, and hands it to {@code then} on the loop. Returns false if too many wait. Any thread. */
     boolean sign(String topic, Bytes data, Consumer<Rpc.Message> then) {
         return signer.offer(data.length(), () -> {
-            Rpc.Message message = Signatures.sign(context.settings.identity(), topic, data, ++sequence);
+            Rpc.Message signed = Signatures.sign(context.settings.identity(), topic, data, ++sequence);
+            Rpc.Message message = Signatures.withKey(signed, context.self, context.settings.maxMessageBytes());
             signedMessages.add(data.length(), () -> then.accept(message));
         });
     }
 
-    /** Returns how long the encoded message will be once it is signed. Any thread. */
+    /** Returns how long the encoded message will be once it is signed, without the optional key. Any thread. */
     int signedSize(Rpc.Message bare) {
         return RpcCodec.size(
                 new Rpc.Message(bare.topic(), bare.data(), context.self.bytes(), ANY_SEQUENCE, ANY_SIGNATURE, null));

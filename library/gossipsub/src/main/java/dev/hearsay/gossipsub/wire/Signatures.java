@@ -24,6 +24,21 @@ public final class Signatures {
         return new Rpc.Message(topic, data, from, number, Bytes.adopt(signature), null);
     }
 
+    /**
+     * Adds the optional key field to a message of this author, because jvm-libp2p's signature check demands it. A message that
+     * would then exceed {@code maxBytes} stays as it is.
+     */
+    public static Rpc.Message withKey(Rpc.Message signed, PeerId author, int maxBytes) {
+        Rpc.Message keyed = new Rpc.Message(
+                signed.topic(),
+                signed.data(),
+                signed.from(),
+                signed.seqno(),
+                signed.signature(),
+                PublicKey.inlinedIn(author));
+        return RpcCodec.size(keyed) <= maxBytes ? keyed : signed;
+    }
+
     /** Returns whether a message has an author and a sequence number, and that author's signature. Never throws. */
     public static boolean verify(Rpc.Message message) {
         return verify(message, new KeyCache());

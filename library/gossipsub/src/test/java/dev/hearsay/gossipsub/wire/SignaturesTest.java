@@ -46,6 +46,14 @@ class SignaturesTest {
     }
 
     @Test
+    void theKeyFieldIsAddedIfItFits() {
+        int limit = 1000;
+        Rpc.Message keyed = Signatures.withKey(good, alice.peerId(), limit);
+        assertEquals(with(good, good.signature(), PublicKey.inlinedIn(alice.peerId())), keyed);
+        assertSame(good, Signatures.withKey(good, alice.peerId(), RpcCodec.size(keyed) - 1));
+    }
+
+    @Test
     void theKeyFieldMustBeTheAuthors() {
         Bytes forged = Bytes.of(mallory.sign(Signatures.signed(good)));
         assertTrue(Signatures.verify(with(good, good.signature(), PublicKey.inlinedIn(alice.peerId()))));
