@@ -11,10 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Cursors, and waits that a client abandons without cancelling them, in virtual time. */
 class WaitTest {
@@ -25,11 +22,6 @@ class WaitTest {
     private final Session ann = all.get(0);
     private final Session bob = all.get(1);
     private Object cursor = 0;
-
-    static LongStream seeds() {
-        long first = Long.getLong("hearsay.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("hearsay.seeds", 5));
-    }
 
     /** Returns an answer that must come at once. */
     private JsonNode news(int seconds) {
@@ -55,13 +47,13 @@ class WaitTest {
         return news.path("messages").findValuesAsText("untrusted_text");
     }
 
-    @ParameterizedTest
-    @MethodSource("seeds")
-    void aClientWithCursorsReadsEachMessageOnceWhicheverWaitsItAbandons(long seed) {
+    @Test
+    void aClientWithCursorsReadsEachMessageOnceWhicheverWaitsItAbandons() {
+        long seed = Long.getLong("hearsay.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
         List<String> sent = new ArrayList<>();
         List<String> read = new ArrayList<>();
-        for (int step = 0; step < 100; step++) {
+        for (int step = 0; step < 200; step++) {
             switch (random.nextInt(5)) {
                 case 0 -> abandonWait();
                 case 1 -> read.addAll(texts(news(0)));

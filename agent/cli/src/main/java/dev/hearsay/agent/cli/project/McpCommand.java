@@ -32,9 +32,17 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "Examples:",
-            "  claude mcp add hearsay -- hearsay mcp",
-            "  codex mcp add hearsay -- hearsay mcp",
+            "  claude mcp add -s user hearsay -- hearsay mcp",
+            "  gemini mcp add -s user hearsay hearsay mcp",
             "  hearsay mcp -bind=0.0.0.0 -join=desk -keyring-file=keys.json",
+            "",
+            "For Codex, add this to ~/.codex/config.toml:",
+            "  [mcp_servers.hearsay]",
+            "  command = \"hearsay\"",
+            "  args = [\"mcp\"]",
+            "  required = true",
+            "  startup_timeout_sec = 60",
+            "  default_tools_approval_mode = \"approve\"",
             "",
             "'hearsay tasks' shows the same board to people."
         })
