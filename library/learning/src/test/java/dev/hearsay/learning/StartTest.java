@@ -69,9 +69,9 @@ class StartTest {
         train(0, 2, 20);
         train(1, 8, 90);
         model(0).finish(vector(2), 0, HOUR, 2).cancel(false);
-        assertThrows(IllegalArgumentException.class, () -> model(0).start(vector(1, 2), HOUR, 1));
         InitialModel resumed = await(start(0, 2));
-        assertEquals(vector(2), resumed.tensors());
+        assertEquals(vector(2), resumed.tensors(), "the last post is lost");
+        assertThrows(IllegalArgumentException.class, () -> model(0).start(vector(1, 2), HOUR, 1));
         assertEquals(2, resumed.calls());
         assertEquals(vector(7), train(0, 4, 0).tensors());
     }
