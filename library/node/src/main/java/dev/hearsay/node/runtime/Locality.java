@@ -34,12 +34,17 @@ public record Locality(String region, String zone) implements Comparable<Localit
         return !equals(UNKNOWN);
     }
 
+    /** A missing region counts as the other one, so that look-ups stay balanced while the tag is being added. */
+    public boolean sharesRegion(Locality other) {
+        return region.isEmpty() || other.region.isEmpty() || region.equals(other.region);
+    }
+
     /** Returns 0 for this zone, 1 for this region, and 2 beyond. From an unknown locality, all are 0. */
     public int distance(Locality other) {
         if (!isKnown()) {
             return 0;
         }
-        return !region.equals(other.region) ? 2 : zone.isEmpty() || zone.equals(other.zone) ? 0 : 1;
+        return !sharesRegion(other) ? 2 : zone.isEmpty() || zone.equals(other.zone) ? 0 : 1;
     }
 
     @Override

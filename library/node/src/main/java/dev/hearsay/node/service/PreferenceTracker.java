@@ -7,7 +7,7 @@ import dev.hearsay.node.runtime.Locality;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a node's {@link ZonePreference} in step with the members and their tags. Any thread. */
+/** Keeps a node's {@link ZonePreference} in step with its tags. Any thread. */
 final class PreferenceTracker {
     private record Known(
             Prefer scope, long version, @Nullable ZonePreference preference) {}
@@ -34,8 +34,7 @@ final class PreferenceTracker {
         long version = context.loop().snapshot().version();
         Known last = known;
         if (last.scope != wanted || last.version != version) {
-            ZonePreference next =
-                    ZonePreference.of(wanted, own(), context.members().all());
+            ZonePreference next = ZonePreference.of(wanted, own());
             // Listings compare it at each look-up, which is quickest for the same object.
             last = new Known(wanted, version, Objects.equals(next, last.preference) ? last.preference : next);
             known = last;

@@ -9,9 +9,11 @@ import dev.hearsay.api.service.Service;
 import dev.hearsay.api.service.ServiceInstance;
 import dev.hearsay.api.service.Services;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
@@ -20,6 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Four zones of five members. Three are in one region, and the fourth shares only its name with the first. */
 class ZoneLookUpsTest {
@@ -97,6 +100,47 @@ class ZoneLookUpsTest {
         await(pool.cluster(4).tags(Map.of("region", "EU", "zone", "Z1")));
         assertEquals(Set.of(1), zonesCalledBy(4));
         assertEquals(List.of(), conditions.current());
+    }
+
+    /** A word is a member: caller, server or voter, then its zone, then r if it has the tag region. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ca cb sa sa sb sb sb sb vc",
+                "car cbr ccr sar sa sa sb sb sb sc sc sc",
+                "ca cb cc sa sar sar sbr sbr sbr scr scr scr",
+                "ca cb cc sa s s s s s"
+            })
+    void loadStaysEvenWhileTagsAreAddedAndBesideIdleMembers(String layout) {
+        String[] words = layout.split(" ", -1);
+        SimulatedClusters mixed = SimulatedClusters.of(words.length)
+                .together()
+                .tags(node -> Map.of(
+                        "zone",
+                        words[node].substring(1).replace("r", ""),
+                        "region",
+                        words[node].endsWith("r") ? "eu" : ""))
+                .start();
+        Map<String, Integer> load = new TreeMap<>();
+        for (int node = 0; node < words.length; node++) {
+            mixed.cluster(node).services().prefer(Prefer.ZONE);
+            if (words[node].startsWith("s")) {
+                mixed.await(mixed.cluster(node).services().register(Service.of("web", 80)), ofSeconds(5));
+                load.put(mixed.name(node), 0);
+            }
+        }
+        mixed.run(ofSeconds(3));
+        for (int call = 0; words[call / CALLS].startsWith("c"); call++) {
+            load.merge(
+                    mixed.cluster(call / CALLS)
+                            .services()
+                            .roundRobin("web")
+                            .orElseThrow()
+                            .member(),
+                    1,
+                    Integer::sum);
+        }
+        assertEquals(1, (double) Collections.min(load.values()) / Collections.max(load.values()), 0.02, load::toString);
     }
 
     private void offer(Prefer scope, int... instances) {
