@@ -41,9 +41,19 @@ public final class TlsConfig {
      * @param authorities the certificates of one or more CAs
      */
     public static TlsConfig pem(Path certificate, Path key, Path authorities) {
+        return pem(certificate, key, authorities, "");
+    }
+
+    /**
+     * Reads a certificate and its key in PEM, and the CAs from a PKCS#12 trust store.
+     *
+     * @param password of the trust store
+     */
+    public static TlsConfig pem(Path certificate, Path key, Path authorities, String password) {
+        requireNonNull(password, "password is null");
         return new TlsConfig(
                 Sources.pem(requireNonNull(certificate, "certificate is null"), requireNonNull(key, "key is null")),
-                PeerRules.of(Sources.authorities(requireNonNull(authorities, "authorities is null"), "")));
+                PeerRules.of(Sources.authorities(requireNonNull(authorities, "authorities is null"), password)));
     }
 
     /**
@@ -76,12 +86,13 @@ public final class TlsConfig {
     /**
      * Returns a copy that admits certificates with one of these DNS, URI or IP names. It is required, because a CA signs
      * many workloads, and must cover the member's own certificate. A {@code *} stands for part of a DNS label or of a
-     * URI's segment, or for all of it. One string may have several patterns, with commas between them.
+     * URI's segment, or for all of it. One string may have several patterns, with commas between them. OpenSSL's
+     * prefixes, such as {@code DNS:}, networks and SHA-256 fingerprints are accepted too.
      *
      * @throws IllegalArgumentException if a pattern is empty or has a blank
      */
     public TlsConfig withPeers(String... patterns) {
-        NamePatterns allowed = NamePatterns.parse(List.of(requireNonNull(patterns, "patterns is null")));
+        NamePatterns allowed = NamePatterns.ofPeers(List.of(requireNonNull(patterns, "patterns is null")));
         return new TlsConfig(own, new PeerRules(peers.authorities(), allowed, peers.denied(), peers.memberName()));
     }
 
@@ -100,7 +111,10 @@ public final class TlsConfig {
         return new TlsConfig(own, new PeerRules(peers.authorities(), peers.allowed(), peers.denied(), template));
     }
 
-    /** Returns a copy that shuts out the names in this file, one pattern a line, and closes their connections. */
+    /**
+     * Returns a copy that shuts out the certificates that this file lists, and closes their connections. Its lines have
+     * names or SHA-256 fingerprints, as in {@link #withPeers}. A wrong line raises a condition, and the others apply.
+     */
     public TlsConfig withDenyFile(Path file) {
         return new TlsConfig(
                 own,
@@ -109,6 +123,17 @@ public final class TlsConfig {
                         peers.allowed(),
                         Sources.patterns(requireNonNull(file, "file is null")),
                         peers.memberName()));
+    }
+
+    /**
+     * Reads and checks the sources as the start of that member would. Blocks; any thread.
+     *
+     * @return the wrong entries of the peers and the deny file, which do not prevent a start
+     * @throws HearsayException with the file and the cause, if the member would not start
+     * @throws IllegalArgumentException if no peers are set
+     */
+    public List<String> validate(String member) {
+        return load(requireNonNull(member, "member is null")).mistakes();
     }
 
     Credentials load(String member) {

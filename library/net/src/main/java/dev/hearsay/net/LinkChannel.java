@@ -247,8 +247,7 @@ final class LinkChannel extends ChannelInboundHandlerAdapter implements Connecti
 
     @Override
     public boolean isOutdated() {
-        TlsGate gate = TlsGate.of(channel);
-        return gate != null && gate.isOutdated();
+        return TlsGate.isOutdated(channel);
     }
 
     @Override

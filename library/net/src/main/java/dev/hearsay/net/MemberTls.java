@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -22,9 +23,13 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Mutual TLS on all connections of one node, and the renewal of its certificates. On the loop. */
 final class MemberTls {
+    private static final Logger log = LoggerFactory.getLogger(MemberTls.class);
+
     private final ChannelContext node;
     private final Credentials credentials;
 
@@ -123,7 +128,10 @@ final class MemberTls {
 
     private void recheck() {
         if (!node.driver().stopped()) {
-            List.copyOf(gates).forEach(TlsGate::recheck);
+            Map<String, Integer> closed = new TreeMap<>();
+            List.copyOf(gates).forEach(gate -> gate.recheck().ifPresent(cause -> closed.merge(cause, 1, Integer::sum)));
+            closed.forEach((cause, count) ->
+                    log.info("closed {} of its TLS connections: {}", count, cause.replaceAll("\\p{Cc}+", " ")));
             List.copyOf(links.values()).forEach(RenewableLink::renewIfOutdated);
         }
     }

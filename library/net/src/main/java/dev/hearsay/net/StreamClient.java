@@ -195,6 +195,9 @@ final class StreamClient {
 
         private boolean ask(Channel connected) {
             asked = true;
+            if (request.holds() && connected.isActive()) {
+                HearsayRuntime.TRANSPORT.keepAlive(connected);
+            }
             byte[] bytes = codec.request(request);
             traffic.add(Traffic.Kind.STREAM_BYTES_OUT, bytes.length);
             silence.write(connected, bytes).addListener(written -> {

@@ -325,7 +325,7 @@ final class StreamServer extends ChannelInboundHandlerAdapter {
         /** Keeps the stream open, only to hear when it ends. */
         private void keep() {
             kept.put(stream, channel);
-            channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+            HearsayRuntime.TRANSPORT.keepAlive(channel);
             channel.pipeline().replace(this, null, new Kept(stream));
             ended();
         }

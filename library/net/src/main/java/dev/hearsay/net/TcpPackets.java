@@ -4,6 +4,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Config;
 import dev.hearsay.core.detector.TcpPeers;
+import dev.hearsay.net.tls.TlsGate;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.TcpFrame;
 import io.netty.buffer.ByteBuf;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sends packets over TCP, on one connection for each peer. Packets stay losable: they are dropped and counted when a
  * queue is full, when they have waited a stream timeout, and when their connection ends. On the loop.
+ *
+ * <p>When either side has renewed its certificate, a connection dials its successor. Packets move over once that has
+ * given a receipt, so none is lost even if the peer refuses the new certificate at first.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel, which is heard.
 final class TcpPackets {
@@ -54,9 +58,13 @@ final class TcpPackets {
 
     void send(Address to, byte[] packet) {
         long now = System.nanoTime();
+        Sender sender = peers.use(to, now, () -> new Sender(to));
+        sender.send(frame(Bytes.adopt(packet), peers.askForReceipt(to, now), now));
+    }
+
+    private Waiting frame(Bytes packet, boolean wantsReceipt, long now) {
         String self = node.driver().snapshot().self().address().toString();
-        byte[] frame = new TcpFrame(self, Bytes.adopt(packet)).encode();
-        peers.use(to, now, () -> new Sender(to)).send(new Waiting(Unpooled.wrappedBuffer(frame), now));
+        return new Waiting(Unpooled.wrappedBuffer(new TcpFrame(self, packet, wantsReceipt).encode()), now);
     }
 
     /** Returns whether a ping to that address may just have waited for its connection. */
@@ -83,6 +91,10 @@ final class TcpPackets {
         private @Nullable ChannelFuture ready;
         private long readyAt;
         private int queuedBytes;
+        private boolean renewing;
+
+        /** The connection that this one replaces at its first receipt. */
+        private @Nullable Sender predecessor;
 
         private Sender(Address to) {
             this.to = to;
@@ -138,6 +150,35 @@ final class TcpPackets {
             return queue.remove();
         }
 
+        private void onReceipt(boolean outdated) {
+            Sender old = predecessor;
+            if (old != null) {
+                predecessor = null;
+                Sender spare = peers.replace(to, old, this) ? old : this;
+                node.driver().schedule(spare::close, config.streamTimeoutNanos());
+            }
+            peers.onReceipt(to, this);
+            if (outdated && !renewing && equals(peers.find(to))) {
+                renew();
+            }
+        }
+
+        private void renew() {
+            renewing = true;
+            Sender next = new Sender(to);
+            next.predecessor = this;
+            next.send(frame(Bytes.EMPTY, true, System.nanoTime()));
+            node.driver()
+                    .schedule(
+                            () -> {
+                                renewing = false;
+                                if (next.predecessor != null) {
+                                    next.close();
+                                }
+                            },
+                            config.streamTimeoutNanos());
+        }
+
         private void close() {
             dialing.remove(this);
             open.remove(this);
@@ -156,7 +197,9 @@ final class TcpPackets {
 
         @Override
         public void channelRead(ChannelHandlerContext context, Object bytes) {
+            boolean asked = ((ByteBuf) bytes).bytesBefore(TcpFrame.RECEIPT_AND_RENEW) >= 0;
             ReferenceCountUtil.release(bytes);
+            onReceipt(asked || TlsGate.isOutdated(context.channel()));
         }
 
         @Override

@@ -208,6 +208,9 @@ final class TcpTransport {
                 Bytes packet = frame.packet();
                 if (packet != null) {
                     deliver(context.channel(), frame.sender(), packet);
+                    if (frame.wantsReceipt()) {
+                        sendReceipt(context);
+                    }
                 } else if (sender == null) {
                     context.pipeline().remove(this);
                 } else {
@@ -218,6 +221,13 @@ final class TcpTransport {
                 node.mismatch().onDropped("frame", context.channel().remoteAddress(), e);
                 in.skipBytes(in.readableBytes());
                 context.close();
+            }
+        }
+
+        private void sendReceipt(ChannelHandlerContext context) {
+            if (context.channel().isWritable()) {
+                byte receipt = TlsGate.isOutdated(context.channel()) ? TcpFrame.RECEIPT_AND_RENEW : TcpFrame.RECEIPT;
+                context.writeAndFlush(Unpooled.wrappedBuffer(new byte[] {receipt}));
             }
         }
 
@@ -238,8 +248,11 @@ final class TcpTransport {
                 accepted.keySet().iterator().next().close();
             }
             packets.peers.onPacket(from);
-            receiver.receive(packet.toArray(), packet.length(), Endpoints.toSocket(from), first || packets.isNew(from));
-            receiver.onBatchEnd();
+            if (packet.length() > 0) {
+                receiver.receive(
+                        packet.toArray(), packet.length(), Endpoints.toSocket(from), first || packets.isNew(from));
+                receiver.onBatchEnd();
+            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.hearsay.net;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,10 +8,16 @@ import dev.hearsay.HearsayException;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.TransportMode;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -106,5 +113,92 @@ class CertificatesTest {
         assertThrows(
                 IllegalArgumentException.class,
                 Nodes.builder("a").tls(TestCa.config(ca.issue("a"))).transport(TransportMode.UDP)::start);
+    }
+
+    @Test
+    void denyFileTakesWhatOpenSslPrintsAndNamesEachOtherLine() throws Exception {
+        Path issued = ca.issue("a");
+        TestCa.openssl(issued, "x509 -in tls.crt -noout -fingerprint -sha256 -out fingerprint");
+        TestCa.openssl(issued, "x509 -in tls.crt -noout -ext subjectAltName -out names");
+        TestCa.openssl(issued, "pkey -in tls.key -pubout -outform der -out public");
+        TestCa.openssl(issued, "sha256 -out key public");
+        String fingerprint = Files.readString(issued.resolve("fingerprint"));
+        Path file = folder.resolve("denied");
+        TlsConfig tls = TestCa.config(issued).withDenyFile(file);
+        for (String line : List.of(
+                fingerprint,
+                fingerprint.replaceAll(".*=|:", ""),
+                Files.readString(issued.resolve("names")),
+                Files.readString(issued.resolve("key")),
+                "DNS:a.test",
+                "A.test.",
+                "URI:spiffe://test/ns/*",
+                "fd00::2",
+                "IP Address:FD00:0:0:0:0:0:0:2",
+                "127.0.0.0/31",
+                "127.0.0.*")) {
+            Files.writeString(file, "old.test lost laptop\r\n" + line, StandardCharsets.UTF_16);
+            assertRefused(tls, "denied, line ", "is shut out by");
+        }
+        for (String line : List.of(
+                "a",
+                "CN=member",
+                "127.0.0.1:7946",
+                "127.0.0.1/33",
+                "127.0.1",
+                "serial=0A1B",
+                "5F3A9C0D11223344",
+                "sha1 Fingerprint=AB:CD",
+                fingerprint.substring(0, 90))) {
+            Files.writeString(file, "DNS:b, 127.0.0.2/31\n" + line);
+            assertEquals(
+                    List.of(file + ", line 2"),
+                    tls.validate("a").stream()
+                            .map(each -> each.split(": ", 2)[0])
+                            .toList(),
+                    line);
+        }
+        Files.writeString(file, fingerprint);
+        assertEquals(
+                List.of(),
+                TestCa.config(ca.issue("a"))
+                        .withPeers("fd00::2")
+                        .withDenyFile(file)
+                        .validate("a"));
+    }
+
+    @Test
+    void casMayBeInDerOrInATrustStoreAndJksIsNamed() throws Exception {
+        Path issued = ca.issue("a");
+        Path cas = issued.resolve("cas");
+        TlsConfig tls = TlsConfig.pem(issued.resolve("tls.crt"), issued.resolve("tls.key"), cas, "secret")
+                .withPeers("*.test");
+        TestCa.openssl(issued, "x509 -in ca.crt -outform der -out cas");
+        assertEquals(List.of(), tls.validate("a"));
+        writeTrustStore("PKCS12", cas);
+        assertEquals(List.of(), tls.validate("a"));
+        writeTrustStore("JKS", cas);
+        assertRefused(tls, "cas", "it is JKS");
+    }
+
+    private void writeTrustStore(String type, Path file) throws Exception {
+        KeyStore store = KeyStore.getInstance(type);
+        store.load(null, null);
+        try (InputStream in = Files.newInputStream(ca.certificate());
+                OutputStream out = Files.newOutputStream(file)) {
+            store.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            store.store(out, "secret".toCharArray());
+        }
+    }
+
+    @Test
+    void expiredCertificateThatTheChainDoesNotNeedIsIgnored() throws Exception {
+        Path issued = ca.issue("a");
+        Files.write(
+                issued.resolve("tls.crt"),
+                Files.readAllBytes(ca.issue("old", TestCa.EC, -60, -30).resolve("tls.crt")),
+                StandardOpenOption.APPEND);
+        assertJoins(TestCa.config(issued));
     }
 }

@@ -139,12 +139,35 @@ class MutualTlsTest {
         b.request("a", "echo", new byte[1]).join();
         Files.writeString(issued.resolve("tls.key"), "");
         Files.writeString(denied, "\uFEFF# Lost\r\nB.test\r\n");
-        awaitCondition(a, "tls_files_unusable", "tls.key");
         Await.until("the link is closed", () -> Nodes.stat(a, "hearsay.links") == 0);
+        awaitCondition(a, "tls_files_unusable", "tls.key");
         failedRequest(b, "a");
         failedJoin(b, a);
         assertTrue(failedJoin(a, b).contains("is shut out by"));
         Nodes.join(start("c", TestCa.config(ca.issue("c"))), a);
+    }
+
+    @Test
+    void renewalMovesPacketsInBothDirectionsAndRevokingTheOldCertificateRefusesNobody() throws Exception {
+        Path denied = Files.writeString(folder.resolve("denied"), "");
+        Path old = ca.issue("b");
+        Path mounted = TestCa.mount(folder.resolve("b"), old);
+        Cluster a = start("a", TestCa.config(ca.issue("a")).withDenyFile(denied));
+        Cluster b = start("b", TestCa.config(mounted));
+        Nodes.join(b, a);
+        Await.until(
+                "both send packets",
+                () -> Nodes.stat(a, "hearsay.packets_in") > 0 && Nodes.stat(b, "hearsay.packets_in") > 0);
+        TestCa.mount(mounted, ca.issue("b"));
+        Await.until(
+                "both have dialed again",
+                () -> Nodes.stat(a, "hearsay.packet_dials") > 1 && Nodes.stat(b, "hearsay.packet_dials") > 1);
+        TestCa.openssl(old, "x509 -in tls.crt -noout -fingerprint -sha256 -out fingerprint");
+        Files.writeString(denied, "CN=b\n" + Files.readString(old.resolve("fingerprint")));
+        awaitCondition(a, "tls_files_unusable", "line 1");
+        b.request("a", "echo", new byte[1]).join();
+        assertEquals(0, Nodes.stat(a, "hearsay.tls_failures") + Nodes.stat(b, "hearsay.tls_failures"));
+        assertTrue(failedJoin(a, start("thief", TestCa.config(old))).contains("line 2"));
     }
 
     @Test

@@ -56,7 +56,7 @@ public final class TestCa {
         return child;
     }
 
-    /** Issues a certificate for NAME.test and 127.0.0.1. */
+    /** Issues a certificate for NAME.test, 127.0.0.1 and fd00::2. */
     public Path issue(String name) throws IOException {
         return issue(name, EC, -60, 86_400);
     }
@@ -68,7 +68,7 @@ public final class TestCa {
                 out,
                 "req -nodes -newkey " + key
                         + " -keyout tls.key -out request -subj /CN=member -addext subjectAltName=DNS:" + name
-                        + ".test,IP:127.0.0.1,URI:spiffe://test/ns/" + name);
+                        + ".test,IP:127.0.0.1,IP:fd00::2,URI:spiffe://test/ns/" + name);
         openssl(
                 folder,
                 "ca -batch -config config -cert tls.crt -keyfile tls.key -in " + out.getFileName() + "/request -out "

@@ -10,13 +10,21 @@ import org.jspecify.annotations.Nullable;
  * without a packet and then an ordinary stream.
  *
  * <pre>
- *   length, 4 bytes, the lowest first | protobuf: 1 version, 2 kind (0 stream, 1 packet), 3 sender, 4 packet
+ *   length, 4 bytes, the lowest first | protobuf: 1 version, 2 kind (0 stream, 1 packet), 3 sender, 4 packet, 15 receipt
  * </pre>
  *
  * @param sender {@code ip:port}, as the sender states it
  * @param packet null if a stream follows
+ * @param wantsReceipt whether the receiver should answer with one byte on the same connection. Alertmanager and release
+ *     0.4 ignore it
  */
-public record TcpFrame(String sender, @Nullable Bytes packet) {
+public record TcpFrame(String sender, @Nullable Bytes packet, boolean wantsReceipt) {
+    /** The answer to a frame that wants a receipt. */
+    public static final byte RECEIPT = 1;
+
+    /** A receipt that also asks for a new connection, because the receiver has renewed its certificate. */
+    public static final byte RECEIPT_AND_RENEW = 2;
+
     /** The frame that begins a stream. */
     public static final TcpFrame STREAM = new TcpFrame("", null);
 
@@ -33,6 +41,12 @@ public record TcpFrame(String sender, @Nullable Bytes packet) {
     private static final int KIND_TAG = 2 << 3;
     private static final int SENDER_TAG = 3 << 3 | DELIMITED;
     private static final int PACKET_TAG = 4 << 3 | DELIMITED;
+    private static final int RECEIPT_TAG = 15 << 3;
+
+    /** Makes a frame that wants no receipt. */
+    public TcpFrame(String sender, @Nullable Bytes packet) {
+        this(sender, packet, false);
+    }
 
     /** Returns whether a connection's first bytes are those of a frame, and not of a bare stream. */
     public static boolean begins(ByteBuffer prefix) {
@@ -48,6 +62,9 @@ public record TcpFrame(String sender, @Nullable Bytes packet) {
             out.put((byte) KIND_TAG).put((byte) 1);
             put(out, SENDER_TAG, Bytes.of(sender));
             put(out, PACKET_TAG, packet);
+        }
+        if (wantsReceipt) {
+            out.put((byte) RECEIPT_TAG).put((byte) 1);
         }
         out.putInt(0, Integer.reverseBytes(out.position() - Integer.BYTES));
         return Arrays.copyOf(out.array(), out.position());
@@ -75,6 +92,7 @@ public record TcpFrame(String sender, @Nullable Bytes packet) {
         Bytes sender = Bytes.EMPTY;
         Bytes packet = Bytes.EMPTY;
         int kind = 0;
+        boolean wantsReceipt = false;
         while (in.hasRemaining()) {
             int tag = varint(in);
             switch (tag) {
@@ -82,13 +100,14 @@ public record TcpFrame(String sender, @Nullable Bytes packet) {
                 case KIND_TAG -> kind = varint(in);
                 case SENDER_TAG -> sender = delimited(in);
                 case PACKET_TAG -> packet = delimited(in);
+                case RECEIPT_TAG -> wantsReceipt = varint(in) != 0;
                 default -> skip(tag, in);
             }
         }
         if (!version.equals(VERSION) || kind > 1) {
             throw new WireException(DropReason.UNKNOWN_KIND, "a frame has an unknown version or kind");
         }
-        return kind == 0 ? STREAM : new TcpFrame(sender.text(), packet);
+        return kind == 0 ? STREAM : new TcpFrame(sender.text(), packet, wantsReceipt);
     }
 
     private static void skip(int tag, ByteBuffer in) throws WireException {

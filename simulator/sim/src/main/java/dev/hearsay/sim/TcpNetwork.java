@@ -4,6 +4,8 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,10 @@ public final class TcpNetwork {
         private long openAt;
         private long lastArrival;
         private long stalledAt = -1;
+        private boolean dropped;
+
+        /** When the receipts that are on their way arrive. */
+        private final Deque<Long> receipts = new ArrayDeque<>(1);
     }
 
     TcpNetwork(Engine engine) {
@@ -68,6 +74,23 @@ public final class TcpNetwork {
         Cut cut = new Cuts(engine, new Faults(engine)).partition(List.of(node), others);
         deadProxies.put(node, cut);
         return cut;
+    }
+
+    /**
+     * Makes the connection on which one member sends packets to another lose all data without telling either end, as when
+     * a firewall forgets it. The opposite direction and new connections work.
+     *
+     * @return whether there was such a connection
+     */
+    public boolean dropConnection(int from, int to) {
+        SimProcess sender = engine.nodes().get(from).process();
+        Pipe pipe = sender == null || !enabled
+                ? null
+                : peers(sender).find(engine.nodes().get(to).address());
+        if (pipe != null) {
+            pipe.dropped = true;
+        }
+        return pipe != null;
     }
 
     /** Returns how many connections for packets the member has dialed and still holds. */
@@ -110,6 +133,7 @@ public final class TcpNetwork {
     void onStream(SimProcess opener, Address to, StreamMessage request) {
         dials++;
         if (request instanceof StreamMessage.StreamPing) {
+            readReceipts(opener, to);
             peers(opener).onStreamPing(to, engine.now());
         }
     }
@@ -133,7 +157,12 @@ public final class TcpNetwork {
         }
         long now = engine.now();
         Links links = engine.links();
+        readReceipts(sender, to.address());
         Pipe pipe = peers(sender).use(to.address(), now, () -> dial(from, to, fate));
+        boolean wantsReceipt = peers(sender).askForReceipt(to.address(), now);
+        if (pipe.dropped) {
+            return -1;
+        }
         long latency = links.streamLatency(from.index(), to.index(), fate, 0);
         if (pipe.receiver == null || (pipe.receiver != to.process() && !to.isOff())) {
             peers(sender).onClosed(to.address(), pipe);
@@ -153,7 +182,19 @@ public final class TcpNetwork {
             return -1;
         }
         pipe.lastArrival = Math.max(pipe.lastArrival, Math.max(now, pipe.openAt) + latency);
+        if (wantsReceipt && !to.isOff()) {
+            pipe.receipts.add(pipe.lastArrival + latency);
+        }
         return pipe.lastArrival - now;
+    }
+
+    /** Receipts matter only when the connection is used, so they need no events of their own. */
+    private void readReceipts(SimProcess sender, Address to) {
+        Pipe pipe = peers(sender).find(to);
+        while (pipe != null && !pipe.receipts.isEmpty() && pipe.receipts.element() <= engine.now()) {
+            pipe.receipts.remove();
+            peers(sender).onReceipt(to, pipe);
+        }
     }
 
     private Pipe dial(SimNode from, SimNode to, long fate) {

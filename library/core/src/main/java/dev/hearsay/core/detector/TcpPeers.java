@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  * The connections on which a node sends packets when it has no UDP, and what a failed connection proves there. Both
  * drivers follow these rules.
  *
+ * <p>Packets flow one way, so those from a peer say nothing about the connection to it. Only a receipt on that
+ * connection does. At most one packet in each protocol period asks for one, and a connection that owes a receipt for
+ * two periods is replaced. The kernel would take data for a quarter of an hour.
+ *
  * <p>With UDP, a refused stream and an unanswered ping are two independent signs of a death. Over TCP alone they are
  * one, and a proxy can cause it: a member whose sidecar has died is refused by its own machine, and the others' sidecars
  * accept connections to it and close them.
@@ -35,7 +39,7 @@ public final class TcpPeers<C> {
     /** More than the probes that can be in flight. */
     private static final int MAX_CLOSED_PINGS = 256;
 
-    private final long patienceNanos;
+    private final long periodNanos;
     private final Consumer<C> closer;
 
     /** The least recently used first. */
@@ -44,9 +48,12 @@ public final class TcpPeers<C> {
     private final Set<Long> closedPings = new LinkedHashSet<>();
 
     private static final class Peer<C> {
-        final C connection;
+        C connection;
         long usedAt;
         boolean heard;
+        boolean givesReceipts;
+
+        @Nullable Long askedAt;
 
         @Nullable Long doubtedAt;
 
@@ -57,14 +64,14 @@ public final class TcpPeers<C> {
 
     /** The closer gets each connection that these rules discard. */
     public TcpPeers(Config config, Consumer<C> closer) {
-        this.patienceNanos = 2 * config.protocolPeriodNanos();
+        this.periodNanos = config.protocolPeriodNanos();
         this.closer = closer;
     }
 
     /** Returns the connection for a packet, which the dialer makes if there is no usable one. */
     public C use(Address to, long now, Supplier<C> dialer) {
         Peer<C> peer = peers.remove(to);
-        if (peer != null && peer.doubtedAt != null && now - peer.doubtedAt > patienceNanos) {
+        if (peer != null && peer.doubtedAt != null && now - peer.doubtedAt > 2 * periodNanos) {
             closer.accept(peer.connection);
             peer = null;
         }
@@ -83,6 +90,38 @@ public final class TcpPeers<C> {
             closer.accept(oldest.connection);
         }
         return peer.connection;
+    }
+
+    /** Returns whether the packet for which {@link #use} was just called must ask for a receipt. */
+    public boolean askForReceipt(Address to, long now) {
+        Peer<C> peer = peers.get(to);
+        if (peer == null || (peer.askedAt != null && now - peer.askedAt < periodNanos)) {
+            return false;
+        }
+        peer.askedAt = now;
+        if (peer.givesReceipts && peer.doubtedAt == null) {
+            peer.doubtedAt = now;
+        }
+        return true;
+    }
+
+    /** Notes that a receipt has come on a connection. */
+    public void onReceipt(Address from, C connection) {
+        Peer<C> peer = peers.get(from);
+        if (peer != null && peer.connection.equals(connection)) {
+            peer.givesReceipts = true;
+            peer.doubtedAt = null;
+        }
+    }
+
+    /** Puts a connection in the place of another, which the caller closes. Returns false if that one is not in use. */
+    public boolean replace(Address to, C old, C next) {
+        Peer<C> peer = peers.get(to);
+        if (peer == null || !peer.connection.equals(old)) {
+            return false;
+        }
+        peer.connection = next;
+        return true;
     }
 
     /** Returns the connection to an address, or null. */
@@ -108,17 +147,16 @@ public final class TcpPeers<C> {
         Peer<C> peer = peers.get(from);
         if (peer != null) {
             peer.heard = true;
-            peer.doubtedAt = null;
         }
     }
 
     /**
-     * Notes that a probe has fallen back on a stream. Unless a packet comes within two periods, the connection is
-     * replaced. TCP's back-off would otherwise prolong every outage.
+     * Notes that a probe has fallen back on a stream. That is the only sign against a connection that has never given a
+     * receipt, such as one to Alertmanager.
      */
     public void onStreamPing(Address to, long now) {
         Peer<C> peer = peers.get(to);
-        if (peer != null && peer.doubtedAt == null) {
+        if (peer != null && !peer.givesReceipts && peer.doubtedAt == null) {
             peer.doubtedAt = now;
         }
     }

@@ -35,6 +35,9 @@ public final class Credentials {
     /** A certificate is about to expire in the last tenth of its life, but at most for this long. Renewers act earlier. */
     private static final Duration MAX_WARNING = Duration.ofDays(14);
 
+    /** Certificate and key are often written one after the other, so they may be unusable for this many reloads. */
+    private static final int GRACE_RELOADS = 2;
+
     private static final Logger log = LoggerFactory.getLogger(Credentials.class);
 
     private final Source<OwnCertificate> source;
@@ -44,6 +47,9 @@ public final class Credentials {
     private final @Nullable String member;
 
     private volatile InForce current;
+
+    /** How many reloads in a row have found the own certificate or key unusable. */
+    private int failedReloads;
 
     private record InForce(OwnCertificate own, Trust trust, SSLContext context) {}
 
@@ -80,9 +86,10 @@ public final class Credentials {
         Trust trust = trust(
                 attempt(rules.authorities()::read, old.trust().authorities(), faults),
                 attempt(rules.denied()::read, old.trust().denied(), faults));
-        OwnCertificate read = attempt(source::read, old.own(), faults);
-        if (!read.equals(old.own()) || !trust.equals(old.trust()) || conditions.has(unusable)) {
-            OwnCertificate own = attempt(() -> checked(read, trust), old.own(), faults);
+        List<String> ownFaults = new ArrayList<>();
+        OwnCertificate read = attempt(source::read, old.own(), ownFaults);
+        if (!read.equals(old.own()) || !trust.equals(old.trust()) || failedReloads > 0) {
+            OwnCertificate own = attempt(() -> checked(read, trust), old.own(), ownFaults);
             if (!own.equals(old.own()) || !trust.equals(old.trust())) {
                 current = attempt(() -> combine(own, trust), old, faults);
                 log.info(
@@ -92,13 +99,18 @@ public final class Credentials {
                         trust.authorities().size());
             }
         }
+        failedReloads = ownFaults.isEmpty() ? 0 : failedReloads + 1;
+        if (failedReloads > GRACE_RELOADS) {
+            faults.addAll(ownFaults);
+        }
+        faults.addAll(trust.mistakes());
         if (faults.isEmpty()) {
             conditions.clear(unusable);
         } else {
             conditions.raise(
                     unusable,
                     "cannot use " + String.join("; ", faults),
-                    "correct the file. Its last usable content stays in force");
+                    "correct it. The other entries, or the last usable content of a file, stay in force");
         }
         reportExpiry(conditions, expiring);
     }
@@ -125,7 +137,7 @@ public final class Credentials {
 
     private X509Certificate firstToExpire() {
         InForce now = current;
-        List<X509Certificate> chain = now.own().chain();
+        List<X509Certificate> chain = now.trust().needed(now.own().chain());
         Optional<X509Certificate> authority = now.trust().authorities().stream()
                 .filter(each -> each.getSubjectX500Principal()
                         .equals(chain.get(chain.size() - 1).getIssuerX500Principal()))
@@ -135,8 +147,20 @@ public final class Credentials {
                 .orElseThrow();
     }
 
-    void check(List<X509Certificate> chain, boolean client) throws CertificateException {
-        current.trust().check(chain, client);
+    /** Returns the wrong entries of the TLS peers and the deny file, each with its place. */
+    public List<String> mistakes() {
+        return current.trust().mistakes();
+    }
+
+    /** Returns whether the own certificate is valid for a host's name. */
+    public boolean covers(String host) {
+        String wildcard = host.replaceFirst("^[^.]+", "*");
+        return NamePatterns.names(own().chain().get(0)).stream()
+                .anyMatch(name -> name.equalsIgnoreCase(host) || name.equalsIgnoreCase(wildcard));
+    }
+
+    List<X509Certificate> check(List<X509Certificate> chain, boolean client) throws CertificateException {
+        return current.trust().check(chain, client);
     }
 
     boolean names(X509Certificate certificate, String name) {
@@ -155,7 +179,7 @@ public final class Credentials {
     private OwnCertificate checked(OwnCertificate own, Trust trust) throws CertificateException {
         try {
             own.checkKey();
-            Trust.checkDates(own.chain());
+            Trust.checkDates(trust.needed(own.chain()));
             if (member != null) {
                 trust.check(own.chain(), true);
                 trust.check(own.chain(), false);

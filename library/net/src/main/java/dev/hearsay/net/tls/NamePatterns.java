@@ -1,54 +1,97 @@
 package dev.hearsay.net.tls;
 
+import java.nio.file.Path;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Patterns for the subject alternative names of certificates. The common name never counts (RFC 9525). */
-public record NamePatterns(List<Pattern> patterns) {
-    static final NamePatterns NONE = new NamePatterns(List.of());
+/**
+ * The TLS peers, or the entries of a deny file. A wrong entry is named, and does not affect the others. The common name
+ * never counts (RFC 9525). Immutable.
+ */
+public final class NamePatterns {
+    static final NamePatterns NONE = new NamePatterns();
 
-    /** DNS, URI and IP (RFC 5280, section 4.2.1.6). */
-    private static final Set<Integer> NAME_TYPES = Set.of(2, 6, 7);
+    /** Each with the place where it was written. */
+    private final Map<CertificatePattern, String> patterns = new LinkedHashMap<>();
 
-    /** Parses patterns, of which each text may have several with commas between them. */
-    public static NamePatterns parse(List<String> texts) {
-        return new NamePatterns(texts.stream()
-                .flatMap(text -> Stream.of(text.split(",", -1)))
-                .map(text -> compile(text.strip()))
-                .toList());
-    }
+    private final List<String> mistakes = new ArrayList<>();
 
-    private static Pattern compile(String text) {
-        if (!text.matches("[\\p{Graph}&&[^'\"]]+")) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' is no name: write one like *.orders.shop.svc or spiffe://shop/ns/orders/*");
+    private NamePatterns() {}
+
+    /** Parses texts with commas between their entries. Throws {@link IllegalArgumentException} for a malformed list. */
+    public static NamePatterns ofPeers(List<String> texts) {
+        NamePatterns peers = new NamePatterns();
+        for (String entry : texts.stream().flatMap(NamePatterns::entries).toList()) {
+            if (!peers.add(entry, "the TLS peer '" + entry + "'") && !entry.matches("[\\p{Graph}&&[^'\"]]+")) {
+                throw new IllegalArgumentException(
+                        "'" + entry + "' is no name: write one like *.orders.shop.svc or spiffe://shop/ns/orders/*");
+            }
         }
-        boolean uri = text.contains("/");
-        String regex = Stream.of(text.split("\\*+", -1))
-                .map(Pattern::quote)
-                .collect(Collectors.joining(uri ? "[^/]*" : "[^./:]*"));
-        return Pattern.compile(regex, uri ? 0 : Pattern.CASE_INSENSITIVE);
+        return peers;
     }
 
-    boolean matches(X509Certificate certificate) {
-        return names(certificate).stream()
-                .anyMatch(name -> patterns.stream()
-                        .anyMatch(pattern -> pattern.matcher(name).matches()));
+    /** No mistake quotes the file, which may be a key that was named by accident. */
+    static NamePatterns ofDenyFile(Path file, List<String> lines) {
+        NamePatterns denied = new NamePatterns();
+        for (int i = 0; i < lines.size(); i++) {
+            String place = file + ", line " + (i + 1);
+            String line = lines.get(i).replaceFirst("#.*|^\\s*X509v3 Subject Alternative Name:( critical)?", "");
+            for (String entry : entries(line).filter(each -> !each.isEmpty()).toList()) {
+                if (denied.add(entry, place) && entry.matches("(?!\\p{XDigit}{64}$)[\\w*-]+")) {
+                    denied.mistakes.add(
+                            place
+                                    + ": a member's name or a serial number matches no certificate: write a full name or a SHA-256 fingerprint, or put DNS: before a name that has no dot");
+                }
+            }
+        }
+        return denied;
+    }
+
+    private static Stream<String> entries(String text) {
+        return Stream.of(text.split(",", -1)).map(String::strip);
+    }
+
+    private boolean add(String entry, String place) {
+        try {
+            patterns.putIfAbsent(CertificatePattern.parse(entry), place);
+            return true;
+        } catch (IllegalArgumentException e) {
+            mistakes.add(place + ": " + e.getMessage());
+            return false;
+        }
+    }
+
+    List<String> mistakes() {
+        return List.copyOf(mistakes);
+    }
+
+    /** Returns the place of the first entry that matches. */
+    Optional<String> find(List<X509Certificate> chain) {
+        return patterns.entrySet().stream()
+                .filter(each -> each.getKey().matches(chain))
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     static List<String> names(X509Certificate certificate) {
+        return names(certificate, CertificatePattern.ANY_TYPE);
+    }
+
+    static List<String> names(X509Certificate certificate, Set<Integer> types) {
         try {
             Collection<List<?>> all = certificate.getSubjectAlternativeNames();
             return all == null
                     ? List.of()
                     : all.stream()
-                            .filter(name -> NAME_TYPES.contains(name.get(0)))
+                            .filter(name -> types.contains(name.get(0)))
                             .map(name -> String.valueOf(name.get(1)))
                             .toList();
         } catch (CertificateParsingException e) {

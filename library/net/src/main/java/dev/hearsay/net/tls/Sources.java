@@ -5,6 +5,7 @@ import dev.hearsay.node.text.UnicodeText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertificateException;
+import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -53,25 +55,30 @@ public final class Sources {
         });
     }
 
-    /** The certificates of CAs, in PEM or PKCS#12. */
+    /** The certificates of CAs, in PEM, DER or PKCS#12. */
     public static Source<List<X509Certificate>> authorities(Path file, String password) {
-        return files(
-                List.of(file),
-                contents -> isBinary(contents.get(0))
-                        ? trusted(keyStore(contents.get(0), password))
-                        : Pem.certificates(contents.get(0).toArray()));
+        return files(List.of(file), contents -> {
+            Bytes content = contents.get(0);
+            if (isDerCertificate(content)) {
+                return CertificateFactory.getInstance("X.509")
+                        .generateCertificates(new ByteArrayInputStream(content.toArray()))
+                        .stream()
+                        .map(X509Certificate.class::cast)
+                        .toList();
+            }
+            return isBinary(content) || isJks(content)
+                    ? trusted(keyStore(content, password))
+                    : Pem.certificates(content.toArray());
+        });
     }
 
     /** A pattern on each line. A {@code #} begins a comment. */
     public static Source<NamePatterns> patterns(Path file) {
         return files(
                 List.of(file),
-                contents ->
-                        NamePatterns.parse(UnicodeText.decode(contents.get(0).toArray())
-                                .lines()
-                                .map(line -> line.replaceFirst("#.*", ""))
-                                .filter(line -> !line.isBlank())
-                                .toList()));
+                contents -> NamePatterns.ofDenyFile(
+                        file,
+                        UnicodeText.decode(contents.get(0).toArray()).lines().toList()));
     }
 
     /** Returns the trusted certificates of a store. */
@@ -93,15 +100,29 @@ public final class Sources {
         return content.length() > 1 && content.at(0) == 0x30 && (content.at(1) & 0xF8) == 0x80;
     }
 
+    /** A certificate's first field is a sequence, and that of PKCS#12 a number. */
+    private static boolean isDerCertificate(Bytes content) {
+        return isBinary(content) && content.length() > 9 && content.at(2 + (content.at(1) & 7)) == 0x30;
+    }
+
+    private static boolean isJks(Bytes content) {
+        return content.length() > Integer.BYTES
+                && ByteBuffer.wrap(content.toArray()).getInt() == 0xFEEDFEED;
+    }
+
     private static KeyStore keyStore(Bytes content, String password) throws IOException, GeneralSecurityException {
-        if (!isBinary(content)) {
+        if (isJks(content)) {
+            throw new IOException("it is JKS: convert it with 'keytool -importkeystore -deststoretype pkcs12'");
+        }
+        if (!isBinary(content) || isDerCertificate(content)) {
             throw new IOException("it is not PKCS#12. A certificate in PEM needs its key file too");
         }
         KeyStore store = KeyStore.getInstance("PKCS12");
         try {
             store.load(new ByteArrayInputStream(content.toArray()), password.toCharArray());
         } catch (IOException e) {
-            throw new IOException("the password is wrong, or it is not PKCS#12", e);
+            throw new IOException(
+                    "the password is " + (password.isEmpty() ? "missing" : "wrong") + ", or it is not PKCS#12", e);
         }
         return store;
     }

@@ -15,6 +15,7 @@ import java.nio.channels.ClosedChannelException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -22,7 +23,6 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,8 +99,13 @@ public final class TlsGate extends ChannelDuplexHandler {
             if (!handshake.isSuccess()) {
                 // Netty sends the alert that tells the peer why, and then closes.
                 fail(context, handshake.cause());
-            } else if (verify()) {
-                admission.trySuccess(null);
+            } else {
+                try {
+                    verify();
+                    admission.trySuccess(null);
+                } catch (SSLException e) {
+                    exceptionCaught(context, e);
+                }
             }
         });
         // Sends a client's hello.
@@ -112,10 +117,19 @@ public final class TlsGate extends ChannelDuplexHandler {
         return admission;
     }
 
-    /** Closes the connection if the peer's certificate has expired, has lost its CA, or is shut out. */
-    public void recheck() {
-        if (isAdmitted() && channel.isActive()) {
-            verify();
+    /**
+     * Closes the connection if the peer's certificate has expired, has lost its CA, or is shut out, and returns why. That
+     * is no refusal yet, because the peer may have a new certificate for its next handshake.
+     */
+    public Optional<String> recheck() {
+        try {
+            if (isAdmitted() && channel.isActive()) {
+                verify();
+            }
+            return Optional.empty();
+        } catch (SSLException e) {
+            channel.close();
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -124,31 +138,31 @@ public final class TlsGate extends ChannelDuplexHandler {
         return isAdmitted() && credentials.names(chain.get(0), member);
     }
 
-    /** Returns whether this side's certificate has been renewed since the handshake. */
-    public boolean isOutdated() {
-        return !presented.chain().equals(credentials.own().chain());
+    /** Returns whether a channel has TLS, and this side's certificate has been renewed since the handshake. */
+    public static boolean isOutdated(Channel channel) {
+        TlsGate gate = of(channel);
+        return gate != null
+                && !gate.presented.chain().equals(gate.credentials.own().chain());
     }
 
     private boolean isAdmitted() {
         return admission.isSuccess() && !ended;
     }
 
-    private boolean verify() {
+    private void verify() throws SSLException {
         SSLEngine engine = tls.engine();
         SSLContext latest = credentials.context();
         try {
             if (!latest.equals(checkedWith) && (engine.getUseClientMode() || engine.getNeedClientAuth())) {
-                chain = Stream.of(engine.getSession().getPeerCertificates())
+                List<X509Certificate> all = Stream.of(engine.getSession().getPeerCertificates())
                         .map(X509Certificate.class::cast)
                         .toList();
-                credentials.check(chain, !engine.getUseClientMode());
+                chain = credentials.check(all, !engine.getUseClientMode());
                 checkedWith = latest;
             }
             Trust.checkDates(chain);
-            return true;
-        } catch (CertificateException | SSLPeerUnverifiedException e) {
-            exceptionCaught(channel.pipeline().context(this), new SSLException(e.getMessage(), e));
-            return false;
+        } catch (CertificateException e) {
+            throw new SSLException(e.getMessage(), e);
         }
     }
 

@@ -7,6 +7,9 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
@@ -31,7 +34,41 @@ record Trust(PeerRules rules, List<X509Certificate> authorities, NamePatterns de
         return new X509Certificate[0];
     }
 
-    void check(List<X509Certificate> chain, boolean client) throws CertificateException {
+    /** Returns a chain without what follows the first certificate that a trusted CA has signed, and without an expired root. */
+    List<X509Certificate> needed(List<X509Certificate> chain) {
+        for (int i = 1; i < chain.size(); i++) {
+            X509Certificate signed = chain.get(i - 1);
+            X509Certificate next = chain.get(i);
+            if (authorities.stream().anyMatch(each -> hasSigned(each, signed))
+                    || (!isCurrent(next) && hasSigned(next, next))) {
+                return chain.subList(0, i);
+            }
+        }
+        return chain;
+    }
+
+    private static boolean hasSigned(X509Certificate issuer, X509Certificate certificate) {
+        if (!issuer.getSubjectX500Principal().equals(certificate.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            certificate.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false;
+        }
+    }
+
+    /** Returns the wrong entries of the TLS peers and the deny file. */
+    List<String> mistakes() {
+        return Stream.concat(Stream.ofNullable(rules.allowed()), Stream.of(denied))
+                .flatMap(each -> each.mistakes().stream())
+                .toList();
+    }
+
+    /** Returns the {@linkplain #needed needed} part of a chain that is admitted. */
+    List<X509Certificate> check(List<X509Certificate> presented, boolean client) throws CertificateException {
+        List<X509Certificate> chain = needed(presented);
         checkDates(chain);
         X509Certificate leaf = chain.get(0);
         try {
@@ -49,14 +86,16 @@ record Trust(PeerRules rules, List<X509Certificate> authorities, NamePatterns de
                     e);
         }
         NamePatterns allowed = rules.allowed();
-        if (allowed != null && !allowed.matches(leaf)) {
-            throw new CertificateException(
-                    NamePatterns.describe(leaf) + " has no subject alternative name that the TLS peers allow");
+        if (allowed != null && allowed.find(List.of(leaf)).isEmpty()) {
+            throw new CertificateException(NamePatterns.describe(leaf)
+                    + " has no subject alternative name that the TLS peers allow"
+                    + allowed.mistakes().stream().map(each -> "; " + each).collect(Collectors.joining()));
         }
-        if (denied.matches(leaf)) {
-            throw new CertificateException(NamePatterns.describe(leaf) + " is shut out by "
-                    + rules.denied().name());
+        Optional<String> denial = denied.find(chain);
+        if (denial.isPresent()) {
+            throw new CertificateException(NamePatterns.describe(leaf) + " is shut out by " + denial.get());
         }
+        return chain;
     }
 
     static void checkDates(List<X509Certificate> chain) throws CertificateException {

@@ -1,8 +1,10 @@
 package dev.hearsay.net.transport;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.nio.NioEventLoopGroup;
+import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -14,6 +16,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.util.concurrent.ThreadFactory;
+import jdk.net.ExtendedSocketOptions;
 
 /** The JDK's sockets. They work everywhere, with one system call for each datagram. */
 final class NioTransport implements Transport {
@@ -77,5 +80,18 @@ final class NioTransport implements Transport {
     @Override
     public boolean refused(ConnectException failure) {
         return true;
+    }
+
+    @Override
+    public void keepAlive(Channel channel) {
+        channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+        // A trimmed runtime may lack the module. Netty skips options that the system lacks.
+        if (ModuleLayer.boot().findModule("jdk.net").isPresent()) {
+            channel.config()
+                    .setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), KEEP_ALIVE_IDLE_SECONDS);
+            channel.config()
+                    .setOption(
+                            NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), KEEP_ALIVE_INTERVAL_SECONDS);
+        }
     }
 }

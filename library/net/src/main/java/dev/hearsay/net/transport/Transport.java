@@ -21,6 +21,12 @@ public interface Transport {
     /** Connections that may wait in the kernel to be accepted. */
     int BACKLOG = 1024;
 
+    /** How long an idle connection waits before the kernel probes it. Load balancers forget one after about four minutes. */
+    int KEEP_ALIVE_IDLE_SECONDS = 60;
+
+    /** The pause between unanswered probes. Linux gives up after nine. */
+    int KEEP_ALIVE_INTERVAL_SECONDS = 2;
+
     /** Returns epoll if it is on the class path and works here, otherwise NIO. */
     static Transport best() {
         try {
@@ -67,4 +73,7 @@ public interface Transport {
      * against a member.
      */
     boolean refused(ConnectException failure);
+
+    /** Has the kernel probe a connection that carries nothing. By default it would wait for two hours. */
+    void keepAlive(Channel channel);
 }
