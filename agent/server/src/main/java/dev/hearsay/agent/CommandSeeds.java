@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.net.host.UserLocale;
+import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Takes seeds from a command's standard output, separated by white space or commas. The command runs without a shell. It is
@@ -34,6 +37,9 @@ final class CommandSeeds implements SeedSource, AutoCloseable {
     private static final Pattern ADDRESS = Pattern.compile(
             "[\\w-]+\\.[\\w.-]+|[\\w.-]+:\\d+|\\[?\\p{XDigit}*:\\p{XDigit}*:[\\p{XDigit}:.]*(](:\\d+)?)?");
 
+    private static final Logger LOG = LoggerFactory.getLogger(CommandSeeds.class);
+
+    private final LogLimit outputLines = new LogLimit();
     private final List<String> words;
     private @Nullable Process running;
     private boolean closed;
@@ -80,7 +86,7 @@ final class CommandSeeds implements SeedSource, AutoCloseable {
             kill();
         }
         if (process.exitValue() != 0) {
-            throw new IOException("exit code " + process.exitValue() + (errors.isBlank() ? "" : ": " + errors.strip()));
+            throw failure("exit code " + process.exitValue(), errors);
         }
         try {
             return UnicodeText.decode(output.toByteArray());
@@ -89,17 +95,27 @@ final class CommandSeeds implements SeedSource, AutoCloseable {
         }
     }
 
-    private static List<String> parse(String output) throws IOException {
+    private List<String> parse(String output) throws IOException {
         List<String> seeds = Stream.of(output.split("[\\s,]+", -1))
                 .filter(word -> !word.isEmpty())
                 .toList();
         for (String seed : seeds) {
             if (!ADDRESS.matcher(seed).matches()) {
-                throw new IOException(
-                        "it printed '" + tail(seed) + "': print only IP addresses, names with a dot, or host:port");
+                throw failure("it must print only IP addresses, names with a dot, or host:port", tail(seed));
             }
         }
         return seeds;
+    }
+
+    /** The failure becomes a condition, which every token reads. The output may hold credentials, so only the log gets it. */
+    private synchronized IOException failure(String cause, String output) {
+        if (output.isBlank()) {
+            return new IOException(cause);
+        }
+        if (outputLines.pass(System.nanoTime())) {
+            LOG.warn("{} printed: {}{}", this, PlainText.line(output.strip()), outputLines.takeHeldBack());
+        }
+        return new IOException(cause + "; the log has its output");
     }
 
     private static String tail(String text) {

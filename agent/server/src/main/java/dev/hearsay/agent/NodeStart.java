@@ -113,11 +113,20 @@ final class NodeStart {
 
     private static void reportExposure(AgentSettings settings, ConditionList conditions) {
         List<Path> readable = Stream.of(
-                        Setting.DATA_DIR, Setting.KEYRING_FILE, Setting.ROTATED_KEYS_FILE, Setting.SERVICES_FILE)
+                        Setting.DATA_DIR,
+                        Setting.KEYRING_FILE,
+                        Setting.ROTATED_KEYS_FILE,
+                        Setting.SERVICES_FILE,
+                        Setting.HTTP_ACCESS_FILE,
+                        Setting.HTTP_TOKEN_FILE,
+                        Setting.TLS_KEY,
+                        Setting.TLS_PASSWORD_FILE,
+                        Setting.HTTPS_KEY)
                 .filter(settings::has)
                 .map(settings::file)
                 .filter(PrivateFiles::isWorldReadable)
                 .map(Path::toAbsolutePath)
+                .distinct()
                 .toList();
         if (!readable.isEmpty()) {
             conditions.raise(

@@ -34,8 +34,8 @@ class CommandSeedsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            echo 127.0.0.1; echo denied >&2; exit 3 | exit code 3: denied
-            echo None                               | it printed 'None'
+            echo 127.0.0.1; echo denied >&2; exit 3 | exit code 3; the log has its output
+            echo None                               | it must print only IP addresses
             printf 'ab\\377'                        | it printed bytes that are not UTF-8
             yes 127.0.0.1                           | it printed more than 65536 bytes
             """)

@@ -1,11 +1,16 @@
 package dev.hearsay.agent.cli;
 
+import dev.hearsay.agent.PlainText;
+import dev.hearsay.agent.access.AccessFile;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.command.CliCommand;
 import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.cli.output.ValueText;
+import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.ConfigException;
 import dev.hearsay.agent.config.ConfigSource;
+import dev.hearsay.agent.config.Setting;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +26,7 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "hearsay validate [options] PATH...",
         description = {
             "",
-            "Checks configuration files as an agent on this machine would read them, and starts nothing. A folder stands for all .json, .hcl, .yaml and .yml files in it. Reports all mistakes, and exits with 1 if there are any.",
+            "Checks configuration files as an agent on this machine would read them, and starts nothing. A folder stands for all .json, .hcl, .yaml and .yml files in it. Reports all mistakes, and exits with 1 if there are any. Prints what each named token may do.",
             ""
         },
         footer = {"", "Examples:", "  hearsay validate /etc/hearsay", "  hearsay validate -print-config agent.yaml"})
@@ -49,16 +54,27 @@ final class ValidateCommand extends CliCommand {
         }
         ConfigSource source = new ConfigSource(paths, Map.of());
         try {
-            source.read().warnings().forEach(err::println);
+            AgentSettings settings = source.read();
+            settings.warnings().forEach(err::println);
             if (printConfig) {
                 out.println(table(source));
             } else if (!quiet) {
+                printTokens(settings);
                 out.println("Configuration is valid!");
             }
             return 0;
         } catch (ConfigException e) {
             e.mistakes().forEach(mistake -> err.println("Error: " + mistake));
             return 1;
+        }
+    }
+
+    private void printTokens(AgentSettings settings) {
+        if (settings.has(Setting.HTTP_ACCESS_FILE)) {
+            for (Token token :
+                    AccessFile.read(settings.file(Setting.HTTP_ACCESS_FILE)).tokens()) {
+                out.println(PlainText.line("The token '" + token.name() + "' " + token.describe()));
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Named tokens, one a line: {@code NAME SCOPE [services=A,B] [keys=PREFIX,...] TOKEN}. The value comes last, so a line
+ * Named tokens, one a line: {@code NAME SCOPE [services=A,B] [keys=PREFIX,...] [prefix=PREFIX]... TOKEN}.
+ * The value comes last, so a line
  * that is half written never allows more than the whole. A wrong line grants nothing. No message quotes the file.
  */
 public final class AccessFile {
@@ -30,9 +32,10 @@ public final class AccessFile {
     private static final int MAX_BYTES = 1 << 20;
 
     /** By SHA-256, so the time of a look-up tells nothing about a value. */
-    private final Map<Bytes, Token> tokens = new HashMap<>();
+    private final Map<Bytes, Token> tokens = new LinkedHashMap<>();
 
     private final List<String> mistakes = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     private AccessFile() {}
 
@@ -46,10 +49,11 @@ public final class AccessFile {
             }
             List<String> lines = UnicodeText.decode(content).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
+                String place = path + ", line " + (i + 1) + ": ";
                 try {
-                    file.add(lines.get(i).replaceFirst("(^|\\s)#.*", "").strip());
+                    file.add(place, lines.get(i).replaceFirst("(^|\\s)#.*", "").strip());
                 } catch (IllegalArgumentException e) {
-                    file.mistakes.add(path + ", line " + (i + 1) + ": " + e.getMessage());
+                    file.mistakes.add(place + e.getMessage());
                 }
             }
         } catch (NoSuchFileException e) {
@@ -67,6 +71,16 @@ public final class AccessFile {
         return List.copyOf(mistakes);
     }
 
+    /** Returns the lines that probably do not grant what was meant. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    /** Returns the tokens in the order of their lines. */
+    public List<Token> tokens() {
+        return List.copyOf(tokens.values());
+    }
+
     /** Returns the token with this value, or null. */
     public @Nullable Token find(String value) {
         return tokens.isEmpty() ? null : tokens.get(digest(value));
@@ -81,7 +95,7 @@ public final class AccessFile {
                 .toList();
     }
 
-    private void add(String line) {
+    private void add(String place, String line) {
         if (line.isEmpty()) {
             return;
         }
@@ -96,16 +110,30 @@ public final class AccessFile {
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("the second word must be read, service or admin"));
         Map<String, List<String>> limits = new HashMap<>();
+        List<String> prefixes = new ArrayList<>();
         for (String word : words.subList(2, words.size() - 1)) {
             check(
-                    word.matches("(?i)(services|keys)=.*"),
-                    "only services= and keys= may stand between the scope and the token, which comes last");
+                    word.matches("(?i)(services|keys)=.*|prefix=.+"),
+                    "only services=, keys= and prefix=PREFIX may stand between the scope and the token, which comes last");
             check(!word.contains("*"), "a limit has no wildcard: write whole names of services, and prefixes of keys");
             String[] pair = word.split("=", 2);
+            if (pair[0].equalsIgnoreCase("prefix")) {
+                prefixes.add(pair[1]);
+                continue;
+            }
+            if (word.matches("(?i)keys=.*(/[^,/]+,[^,]|%2C).*")) {
+                warnings.add(
+                        place
+                                + "each comma in keys= begins another prefix, and there is no escape. For a prefix with a comma, write prefix=config/web,prod/");
+            }
             List<String> items = Stream.of(pair[1].split(",", -1))
                     .filter(item -> !item.isEmpty())
                     .toList();
             check(limits.put(pair[0].toLowerCase(Locale.ROOT), items) == null, "a limit is repeated");
+        }
+        if (!prefixes.isEmpty()) {
+            prefixes.addAll(0, limits.getOrDefault("keys", List.of()));
+            limits.put("keys", List.copyOf(prefixes));
         }
         check(scope != Scope.ADMIN || limits.isEmpty(), "the scope admin takes no limits");
         check(scope == Scope.SERVICE || !limits.containsKey("services"), "services= needs the scope service");

@@ -64,6 +64,7 @@ public final class HttpSecurity {
             tokens = read;
             if (!read.namesNotIn(old).isEmpty() || !old.namesNotIn(read).isEmpty()) {
                 LOG.info("Reloaded {}: granted {}, revoked {}", accessFile, read.namesNotIn(old), old.namesNotIn(read));
+                read.warnings().forEach(LOG::warn);
             }
             if (read.mistakes().isEmpty()) {
                 conditions.clear(ConditionKind.TOKENS_UNUSABLE);
@@ -89,6 +90,11 @@ public final class HttpSecurity {
         return tokens.find(value);
     }
 
+    /** Returns whether HTTPS is on, with a certificate for that host. */
+    public boolean hasCertificateFor(String host) {
+        return credentials != null && credentials.covers(host);
+    }
+
     /** Returns the metrics. */
     public Map<String, Long> figures() {
         return credentials == null
@@ -110,7 +116,7 @@ public final class HttpSecurity {
                 .scheduleWithFixedDelay(
                         () -> {
                             if (gate.admission().isSuccess()) {
-                                gate.recheck();
+                                gate.recheck().ifPresent(cause -> onRefusal(channel, new SSLException(cause)));
                             } else {
                                 channel.close();
                             }

@@ -36,9 +36,43 @@ public record Token(
         }
     }
 
-    /** Requires the right to read all keys that begin with this text. */
+    /** Returns the prefixes of the keys below this one that it may read. None of them begins with another. */
+    public List<String> readableBelow(String prefix) {
+        if (keys == null || mayRead(prefix)) {
+            return List.of(prefix);
+        }
+        List<String> below =
+                keys.stream().filter(each -> each.startsWith(prefix)).distinct().toList();
+        return below.stream()
+                .filter(each -> below.stream().filter(each::startsWith).count() == 1)
+                .toList();
+    }
+
+    /** Returns what it may do, for people. */
+    public String describe() {
+        if (scope == Scope.ADMIN) {
+            return "may do everything";
+        }
+        String reads = "reads members, services and "
+                + (keys == null
+                        ? "all shared data"
+                        : keys.isEmpty() ? "no keys" : "keys that begin with " + anyOf(keys));
+        if (scope == Scope.READ || (services != null && services.isEmpty())) {
+            return reads;
+        }
+        return reads + "; changes " + (services == null ? "any service" : "the service " + anyOf(services));
+    }
+
+    private static String anyOf(List<String> items) {
+        return "'" + String.join("' or '", items) + "'";
+    }
+
+    private boolean mayRead(String key) {
+        return keys == null || keys.stream().anyMatch(key::startsWith);
+    }
+
     public void requireKey(String key) {
-        if (keys != null && keys.stream().noneMatch(key::startsWith)) {
+        if (!mayRead(key)) {
             throw new Forbidden(this, "may not read the key '" + key + "'");
         }
     }

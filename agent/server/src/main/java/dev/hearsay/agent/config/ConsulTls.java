@@ -1,5 +1,6 @@
 package dev.hearsay.agent.config;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +35,12 @@ record ConsulTls(Map<String, RawValue> parts, SettingsBuilder settings, Mistakes
         if (port == null || !hasPort("ports.https")) {
             for (String key : KEYS.split("\\s+", -1)) {
                 RawValue unused = parts.get(key);
-                if (unused != null && !unused.text().equalsIgnoreCase("false")) {
-                    throw new ConfigException(
-                            unused.origin() + " needs ports.https. For TLS between agents, set tls_cert");
+                boolean forAgents = List.of(AGENT_KEYS.split("\\s+", -1)).contains(key);
+                if (unused != null && !forAgents && !unused.text().equalsIgnoreCase("false")) {
+                    throw new ConfigException(unused.origin() + " needs ports.https. "
+                            + (settings.last(Setting.TLS_CERT) == null
+                                    ? "For TLS between agents, set tls_cert"
+                                    : "TLS between agents uses tls_cert, so remove it"));
                 }
             }
             return;

@@ -1,13 +1,16 @@
 package dev.hearsay.agent.config;
 
+import dev.hearsay.HearsayException;
 import dev.hearsay.TlsConfig;
 import dev.hearsay.TransportMode;
 import dev.hearsay.agent.access.AccessFile;
 import dev.hearsay.agent.access.HttpSecurity;
+import dev.hearsay.net.host.HostName;
 import dev.hearsay.net.tls.Credentials;
 import dev.hearsay.net.tls.Sources;
 import dev.hearsay.node.text.UnicodeText;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -19,16 +22,18 @@ public record SecuritySettings(AgentSettings settings) {
     /** Checks the settings against each other, and reads their files. */
     void check(Mistakes mistakes) {
         if (settings.has(Setting.HTTP_ACCESS_FILE)) {
-            AccessFile.read(settings.file(Setting.HTTP_ACCESS_FILE))
-                    .mistakes()
-                    .forEach(each -> mistakes.add(new ConfigException(each)));
+            AccessFile tokens = AccessFile.read(settings.file(Setting.HTTP_ACCESS_FILE));
+            tokens.mistakes().forEach(each -> mistakes.add(new ConfigException(each)));
+            tokens.warnings().forEach(mistakes::warn);
         }
         try {
-            if (tls() != null) {
-                load(Setting.TLS_CERT, Setting.TLS_KEY, Setting.TLS_CA);
+            TlsConfig tls = tls();
+            if (tls != null) {
+                tls.validate(settings.has(Setting.NODE) ? settings.text(Setting.NODE) : HostName.get())
+                        .forEach(mistakes::warn);
             }
             http();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | HearsayException | UnknownHostException e) {
             mistakes.add(new ConfigException(String.valueOf(e.getMessage())));
         }
     }
@@ -67,7 +72,7 @@ public record SecuritySettings(AgentSettings settings) {
         Path certificate = settings.file(Setting.TLS_CERT);
         Path authorities = settings.file(Setting.TLS_CA);
         TlsConfig tls = settings.has(Setting.TLS_KEY)
-                ? TlsConfig.pem(certificate, settings.file(Setting.TLS_KEY), authorities)
+                ? TlsConfig.pem(certificate, settings.file(Setting.TLS_KEY), authorities, password())
                 : TlsConfig.pkcs12(certificate, password(), authorities);
         tls = tls.withPeers(settings.<String>list(Setting.TLS_PEERS).toArray(new String[0]));
         tls = settings.has(Setting.TLS_NAME) ? tls.withMemberName(settings.text(Setting.TLS_NAME)) : tls;

@@ -117,6 +117,14 @@ enum RpcCommand {
         };
     }
 
+    /** Returns whether it writes or exports data. Joins, leaves and changes of keys log lines of their own. */
+    boolean isAudited() {
+        return switch (this) {
+            case STATE_WRITE, STATE_EXPORT, STATE_EXPORT_FORCED, STATE_IMPORT, SERVICES_WRITE, TAGS -> true;
+            default -> false;
+        };
+    }
+
     /** Returns what follows the header of an error reply, or null if nothing does. */
     @Nullable Map<String, @Nullable Object> errorBody() {
         return switch (this) {

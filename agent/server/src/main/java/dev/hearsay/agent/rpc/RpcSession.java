@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.access.AuditLog;
 import dev.hearsay.core.state.StateConfig;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,6 +11,8 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +32,8 @@ final class RpcSession {
 
     /** How long a client may take to shake hands: a silent one must not hold a place for ever. */
     static final int HANDSHAKE_MILLIS = 10_000;
+
+    private static final int MAX_LOGGED_CHARS = 200;
 
     private static final Logger LOG = LoggerFactory.getLogger(RpcSession.class);
 
@@ -110,18 +115,32 @@ final class RpcSession {
             reply(seq, "Authentication required", null);
             return true;
         }
+        boolean done = false;
         try {
             takesWarnings = header.flag("Warnings");
             JoinCheck.apply(command, body, context.host());
             carryOut(command, seq, body, decoder);
+            done = true;
         } catch (RpcException e) {
             reply(seq, String.valueOf(e.getMessage()), command.errorBody());
         } catch (RuntimeException e) {
             // This is a bug of ours, or the node has stopped. Tell this client; others are not affected.
             LOG.error("command '{}' failed", name, e);
             reply(seq, "The agent failed: " + RpcActions.reason(e), command.errorBody());
+        } finally {
+            if (command.isAudited()) {
+                AuditLog.recordRpc(RpcServer.peer(socket), name + subject(body), done);
+            }
         }
         return true;
+    }
+
+    private static String subject(RpcMap body) {
+        return Stream.of("Operation", "Collection", "Key", "ID")
+                .map(body::text)
+                .filter(text -> !text.isEmpty())
+                .map(text -> " " + text.substring(0, Math.min(text.length(), MAX_LOGGED_CHARS)))
+                .collect(Collectors.joining());
     }
 
     private void carryOut(RpcCommand command, long seq, RpcMap body, RpcDecoder decoder)

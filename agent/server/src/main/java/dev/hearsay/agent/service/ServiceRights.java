@@ -1,5 +1,6 @@
 package dev.hearsay.agent.service;
 
+import dev.hearsay.agent.access.AuditLog;
 import dev.hearsay.agent.access.Scope;
 import dev.hearsay.agent.access.Token;
 import dev.hearsay.api.service.Check;
@@ -15,7 +16,9 @@ import java.util.List;
 record ServiceRights(Token token, Registrar registrar) {
     Registrar toRegister(Registration registration) {
         token.requireService(registration.service().name());
-        return toDefine(registration.service().id(), registration.checks());
+        toDefine(registration.service().id(), registration.checks());
+        AuditLog.recordRegistration(token, registration.service().name());
+        return registrar;
     }
 
     Registrar toDefine(String serviceId, List<Check> checks) {

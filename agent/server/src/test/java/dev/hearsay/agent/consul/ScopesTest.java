@@ -10,6 +10,7 @@ import dev.hearsay.agent.access.AccessFile;
 import dev.hearsay.agent.access.HttpSecurity;
 import dev.hearsay.agent.access.RouteScopes;
 import dev.hearsay.agent.access.Scope;
+import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.Site;
 import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.net.Await;
@@ -44,6 +45,7 @@ class ScopesTest {
                 service service service$ # all of them
                 admin   admin   admin$
                 web     service services=web keys=web/ web$
+                spring  read    keys=c/web/,c/web/x prefix=c/web,prod/ spring$
                 """.replace("$", SUFFIX).replace("\n", "\r\n"), StandardCharsets.UTF_16);
         security = new HttpSecurity(file, null, false);
     }
@@ -139,8 +141,60 @@ class ScopesTest {
                 assertEquals(403, consul(site, "web", "PUT", "agent/" + parts[0], parts[1]), change);
             }
             assertEquals(404, consul(site, "web", "GET", "kv/web/?recurse", ""));
-            for (String path : List.of("kv/db/password", "kv?recurse", "kv/web?keys", "/kv/db")) {
+            for (String path : List.of("kv/db/password", "/kv/db")) {
                 assertEquals(403, consul(site, "web", "GET", path, ""), path);
+            }
+        }
+    }
+
+    @Test
+    void listingsAreFilteredByTheTokenEvenIfCachedOrHeld() throws Exception {
+        try (ConsulSite site = new ConsulSite("a", false, security)) {
+            for (String key : List.of("c/web/x", "c/web,prod/y", "c/webshop/secret", "prod/secret")) {
+                consul(site, "admin", "PUT", "kv/" + key, "v");
+            }
+            for (int i = 0; i < 3; i++) {
+                assertTrue(site.get("kv/?keys&token=read" + SUFFIX).body().contains("secret"));
+                assertEquals(
+                        "[\"c/web,prod/y\",\"c/web/x\"]",
+                        site.get("kv/?keys&token=spring" + SUFFIX).body());
+            }
+            assertEquals(
+                    "[\"c/\"]",
+                    site.get("kv/?keys&separator=/&token=spring" + SUFFIX).body());
+            assertEquals(404, consul(site, "spring", "GET", "kv/c/web,default/?recurse", ""));
+            assertEquals(404, consul(site, "spring", "GET", "kv/prod?recurse", ""));
+            try (Socket held = site.hold("kv/c/?keys&token=spring" + SUFFIX)) {
+                consul(site, "admin", "PUT", "kv/c/secret", "v");
+                consul(site, "admin", "GET", "kv/c/?keys", "");
+                consul(site, "admin", "PUT", "kv/c/web/z", "v");
+                assertEquals(
+                        "[\"c/web,prod/y\",\"c/web/x\",\"c/web/z\"]",
+                        ConsulSite.Answer.read(held).body());
+            }
+        }
+    }
+
+    @Test
+    void commaInKeysSeparatesPrefixesAndAProfileShapeIsWarnedOf() throws IOException {
+        assertEquals(List.of(), AccessFile.read(file).warnings());
+        AccessFile read = AccessFile.read(Files.writeString(file, "a read keys=config/web,prod/ " + SUFFIX));
+        assertTrue(read.tokens().get(0).describe().endsWith("'config/web' or 'prod/'"));
+        assertTrue(read.warnings().get(0).startsWith(file + ", line 1: each comma"));
+    }
+
+    @Test
+    void onlyAnAdminSeesTheCommandsOfHandlers() throws Exception {
+        try (Site site = new Site()) {
+            site.host.security = security;
+            site.host.flags.put(Setting.EVENT_HANDLER, List.of("user=notify --password x"));
+            for (Scope scope : Scope.values()) {
+                assertEquals(
+                        scope == Scope.ADMIN ? "user=notify --password x" : "user=(hidden)",
+                        site.send(site.request("/v1/agent").header("Authorization", "Bearer " + scope.text() + SUFFIX))
+                                .json()
+                                .at("/config/event_handlers/0")
+                                .asText());
             }
         }
     }

@@ -182,13 +182,17 @@ public record Request(
         }
     }
 
-    /** Returns a text that is equal for requests that ask the same. */
+    /** Returns a text that is equal for requests that ask the same, and may see the same. */
     String question() {
         StringBuilder question = new StringBuilder().append(path.length()).append(path);
         for (String parameter : SELECTING) {
             for (String value : all(parameter)) {
                 question.append(parameter).append(value.length()).append('=').append(value);
             }
+        }
+        if (token.keys() != null && path.startsWith("/v1/kv")) {
+            // A prefix has no blank.
+            question.append("limit ").append(String.join(" ", token.keys()));
         }
         return question.toString();
     }

@@ -47,23 +47,28 @@ public final class KvRoutes {
     }
 
     private Lookup<?> read(Request request) {
-        request.token().requireKey(request.name());
-        request.token().requireKey(clean(request.name()));
+        // As in Consul, a listing is filtered by the token, and a single key is refused.
+        Function<String, KvTree> readable =
+                prefix -> store.below(request.token().readableBelow(prefix));
         if (request.flag("keys")) {
-            return new Lookup<>(KV, () -> find(request.name(), store::below), tree -> keys(request, tree));
+            return new Lookup<>(KV, () -> find(request.name(), readable), tree -> keys(request, tree));
         }
         if (request.flag("recurse")) {
-            return new Lookup<>(KV, () -> find(request.name(), store::below), tree -> pairs(request, tree));
+            return new Lookup<>(KV, () -> find(request.name(), readable), tree -> pairs(request, tree));
         }
         String key = request.requiredName("key name");
+        request.token().requireKey(key);
+        request.token().requireKey(clean(key));
         return new Lookup<>(
-                KV, () -> find(key, name -> new KvTree.Copied(store.exactly(name))), tree -> single(request, tree));
+                KV,
+                () -> find(key, name -> new KvTree.Copied(store.exactly(Bytes.of(name)))),
+                tree -> single(request, tree));
     }
 
     /** Consul redirects {@code /a//b} to {@code a/b}. Here a key can have such slashes, so the name as given comes first. */
-    private static KvTree find(String name, Function<Bytes, KvTree> search) {
-        KvTree tree = search.apply(Bytes.of(name));
-        return tree.isEmpty() && !clean(name).equals(name) ? search.apply(Bytes.of(clean(name))) : tree;
+    private static KvTree find(String name, Function<String, KvTree> search) {
+        KvTree tree = search.apply(name);
+        return tree.isEmpty() && !clean(name).equals(name) ? search.apply(clean(name)) : tree;
     }
 
     private static String clean(String name) {

@@ -12,6 +12,8 @@ import dev.hearsay.api.StateView.Item;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.node.state.KeyText;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -72,8 +74,14 @@ public final class KvStore {
         return !first.isEmpty() && first.get(0).key().equals(key) ? first : List.of();
     }
 
-    KvTree below(Bytes prefix) {
-        return KvTree.of(state.snapshot(), prefix);
+    /** No prefix may begin with another. */
+    KvTree below(List<String> prefixes) {
+        return KvTree.of(
+                state.snapshot(),
+                prefixes.stream()
+                        .map(Bytes::of)
+                        .sorted(Comparator.comparing(Bytes::toArray, Arrays::compareUnsigned))
+                        .toList());
     }
 
     /**
@@ -120,7 +128,7 @@ public final class KvStore {
 
     CompletableFuture<?> deleteBelow(Bytes prefix) {
         CompletableFuture<Void> done = new CompletableFuture<>();
-        deleteNext(below(prefix).items().iterator(), done);
+        deleteNext(KvTree.of(state.snapshot(), List.of(prefix)).items().iterator(), done);
         return done;
     }
 

@@ -6,12 +6,13 @@ import dev.hearsay.api.StateType;
 import dev.hearsay.api.StateView;
 import dev.hearsay.api.StateView.Item;
 import dev.hearsay.core.Bytes;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The keys below a prefix at one moment. Two trees with the same keys and values are equal. */
+/** The keys below some prefixes at one moment. Two trees with the same keys and values are equal. */
 interface KvTree {
     /** A tree with more keys is not copied. A guess. */
     int MAX_COPIED = 4096;
@@ -23,9 +24,16 @@ interface KvTree {
         return items().findAny().isEmpty();
     }
 
-    static KvTree of(StateView view, Bytes prefix) {
-        List<Item> first = view.page(StateType.MAP, KvStore.MAP, prefix, null, MAX_COPIED + 1);
-        return first.size() <= MAX_COPIED ? new Copied(first) : new Paged(view, prefix);
+    /** The prefixes are in order, and none begins with another. */
+    static KvTree of(StateView view, List<Bytes> prefixes) {
+        List<Item> first = new ArrayList<>();
+        for (Bytes prefix : prefixes) {
+            first.addAll(view.page(StateType.MAP, KvStore.MAP, prefix, null, MAX_COPIED + 1));
+            if (first.size() > MAX_COPIED) {
+                return new Paged(view, prefixes);
+            }
+        }
+        return new Copied(first);
     }
 
     /** A small tree. */
@@ -37,15 +45,19 @@ interface KvTree {
     }
 
     /** A large tree, which is read from its snapshot page by page. */
-    record Paged(StateView view, Bytes prefix) implements KvTree, Lookup.Heavy {
+    record Paged(StateView view, List<Bytes> prefixes) implements KvTree, Lookup.Heavy {
         @Override
         public Stream<Item> items() {
-            return StateService.items(view, StateType.MAP, KvStore.MAP, prefix);
+            // The iterator of a flatMap would copy all items of a prefix.
+            return prefixes.stream()
+                    .map(prefix -> StateService.items(view, StateType.MAP, KvStore.MAP, prefix))
+                    .reduce(Stream::concat)
+                    .orElseThrow();
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            if (!(other instanceof Paged tree) || !prefix.equals(tree.prefix)) {
+            if (!(other instanceof Paged tree) || !prefixes.equals(tree.prefixes)) {
                 return false;
             }
             Iterator<Item> theirs = tree.items().iterator();
@@ -54,7 +66,7 @@ interface KvTree {
 
         @Override
         public int hashCode() {
-            return prefix.hashCode();
+            return prefixes.hashCode();
         }
     }
 }

@@ -5,9 +5,12 @@ import static io.netty.handler.codec.http.HttpMethod.POST;
 import static io.netty.handler.codec.http.HttpMethod.PUT;
 
 import dev.hearsay.agent.Version;
+import dev.hearsay.agent.access.Scope;
+import dev.hearsay.agent.access.Token;
 import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.SecuritySettings;
 import dev.hearsay.agent.config.Setting;
+import dev.hearsay.agent.handler.HandlerSpec;
 import dev.hearsay.agent.http.json.Field;
 import dev.hearsay.agent.http.json.MemberBody;
 import dev.hearsay.agent.http.json.Problem;
@@ -169,11 +172,11 @@ final class AgentRoutes {
                         System.getProperty("java.version", ""),
                         Instant.ofEpochMilli(started).toString(),
                         ManagementFactory.getRuntimeMXBean().getUptime() / 1000.0,
-                        config(),
+                        config(call.token()),
                         new TreeMap<>(Figures.print(context.agent().figures()))));
     }
 
-    private ConfigBody config() {
+    private ConfigBody config(Token token) {
         AgentSettings settings = context.agent().settings();
         return new ConfigBody(
                 settings.address(Setting.BIND).toString(),
@@ -186,7 +189,9 @@ final class AgentRoutes {
                 settings.has(Setting.SNAPSHOT),
                 settings.number(Setting.PROTOCOL),
                 settings.number(Setting.GUARDS),
-                settings.list(Setting.EVENT_HANDLER).stream()
+                settings.<HandlerSpec>list(Setting.EVENT_HANDLER).stream()
+                        // A command line may hold a secret.
+                        .map(each -> token.scope() == Scope.ADMIN ? each : new HandlerSpec(each.filters(), "(hidden)"))
                         .map(Object::toString)
                         .toList());
     }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * sends requests for any page that it shows. So there are three rules:
  *
  * <ol>
- *   <li>On loopback, {@code Host} must name loopback. Otherwise a page could point its own name at 127.0.0.1 (DNS rebinding).
+ *   <li>On loopback, {@code Host} must name loopback or the agent's certificate. Otherwise a page could point its own name at 127.0.0.1 (DNS rebinding).
  *   <li>Commands from pages of other origins are refused. Such a page cannot read an answer, but {@code POST /v1/leave}
  *       needs none. Consul's address refuses their reads too.
  *   <li>If there are tokens, the client must present one. Without any, only a loopback address admits anybody.
@@ -135,7 +135,9 @@ public final class AccessRules {
         }
         String name = header.replaceFirst(":[0-9]{1,5}$", "");
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(name);
-        return name.equalsIgnoreCase("localhost") || (address != null && address.isLoopbackAddress());
+        return name.equalsIgnoreCase("localhost")
+                || (address != null && address.isLoopbackAddress())
+                || security.hasCertificateFor(name);
     }
 
     /** Compares in constant time. */
