@@ -159,4 +159,5 @@ spec:
         - name: token
           secret:
             secretName: "hearsay"
+            defaultMode: 288
             items: [{key: token, path: token}]

@@ -22,6 +22,10 @@ transport: ""
 tls:
   # A secret with tls.crt, tls.key and ca.crt, as cert-manager makes it. Turns on mutual TLS between members.
   existingSecret: ""
+  # The CAs to trust instead of that ca.crt, in a ConfigMap or a secret, as trust-manager makes it. A change of CA needs this.
+  caBundle: {configMap: "", secret: "", key: ca.crt}
+  # The names or SHA-256 fingerprints of certificates to shut out. A change reaches running pods.
+  deny: []
   # The names of the certificates that may join, such as "*.hearsay.shop.svc".
   peers: []
   # Serves Consul's API and the agent's own with the same certificate. Probes and metrics stay plain.
@@ -95,5 +99,6 @@ podLabels: {}
 affinity: {}
 nodeSelector: {}
 tolerations: []
+# Default with voters: spread over zones where possible.
 topologySpreadConstraints: []
 priorityClassName: ""

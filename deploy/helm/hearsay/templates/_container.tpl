@@ -1,5 +1,6 @@
 {{- define "hearsay.container" -}}
 {{- $name := include "hearsay.name" . -}}
+{{- $bundle := or ((.Values.tls).caBundle).configMap ((.Values.tls).caBundle).secret -}}
 - name: hearsay
   image: {{ printf "%s:%s" .Values.image.repository (.Values.image.tag | default .Chart.AppVersion) | quote }}
   imagePullPolicy: {{ .Values.image.pullPolicy }}
@@ -20,13 +21,14 @@
     {{- if (.Values.tls).existingSecret }}
     - -tls-cert=/run/hearsay-tls/tls.crt
     - -tls-key=/run/hearsay-tls/tls.key
-    - -tls-ca=/run/hearsay-tls/ca.crt
+    - -tls-ca=/run/hearsay-{{ if $bundle }}ca{{ else }}tls{{ end }}/ca.crt
+    - -tls-deny-file=/run/hearsay-deny/deny
     - {{ join "," .Values.tls.peers | required "tls.existingSecret needs tls.peers" | printf "-tls-peers=%s" | quote }}
     {{- if .Values.tls.https }}
     - -https
     {{- end }}
-    {{- else if or (.Values.tls).peers (.Values.tls).https }}
-    {{- fail "tls.peers and tls.https need tls.existingSecret" }}
+    {{- else if or (.Values.tls).peers (.Values.tls).https (.Values.tls).deny $bundle }}
+    {{- fail "tls.peers, tls.https, tls.deny and tls.caBundle need tls.existingSecret" }}
     {{- end }}
     {{- if .Values.accessSecret }}
     - -http-access-file=/run/hearsay-access/access
@@ -99,6 +101,10 @@
     - {name: tmp, mountPath: /tmp}
     {{- if (.Values.tls).existingSecret }}
     - {name: tls, mountPath: /run/hearsay-tls, readOnly: true}
+    - {name: deny, mountPath: /run/hearsay-deny, readOnly: true}
+    {{- end }}
+    {{- if $bundle }}
+    - {name: ca, mountPath: /run/hearsay-ca, readOnly: true}
     {{- end }}
     {{- if .Values.accessSecret }}
     - {name: access, mountPath: /run/hearsay-access, readOnly: true}

@@ -2,6 +2,8 @@
 {{- if and .Values.persistence.enabled (ne .Values.kind "StatefulSet") }}
 {{- fail "persistence.enabled needs kind=StatefulSet: each agent locks a file of its own" }}
 {{- end }}
+{{- /* 0440, or 0444 without a group: the files belong to root. */}}
+{{- $secretMode := ternary 292 288 (empty (.Values.podSecurityContext).fsGroup) }}
 {{- $annotations := deepCopy (.Values.podAnnotations | default dict) }}
 {{- with .Values.config }}
 {{- /* A changed configuration starts a rollout. */}}
@@ -45,15 +47,35 @@ spec:
       {{- pick $.Values . | toYaml | nindent 6 }}
       {{- end }}
       {{- end }}
+      {{- if and .Values.voters (not .Values.topologySpreadConstraints) }}
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              {{- include "hearsay.selector" . | nindent 14 }}
+      {{- end }}
       containers:
         {{- include "hearsay.container" . | nindent 8 }}
       volumes:
         - {name: tmp, emptyDir: {}}
         {{- with (.Values.tls).existingSecret }}
-        - {name: tls, secret: {secretName: {{ quote . }}}}
+        - {name: tls, secret: {secretName: {{ quote . }}, defaultMode: {{ $secretMode }}}}
+        - {name: deny, configMap: {name: {{ $name }}-deny}}
+        {{- end }}
+        {{- with (.Values.tls).caBundle }}
+        {{- $items := list (dict "key" (.key | default "ca.crt") "path" "ca.crt") | toJson }}
+        {{- if and .configMap .secret }}
+        {{- fail "tls.caBundle takes either configMap or secret" }}
+        {{- else if .configMap }}
+        - {name: ca, configMap: {name: {{ quote .configMap }}, items: {{ $items }}}}
+        {{- else if .secret }}
+        - {name: ca, secret: {secretName: {{ quote .secret }}, items: {{ $items }}}}
+        {{- end }}
         {{- end }}
         {{- with .Values.accessSecret }}
-        - {name: access, secret: {secretName: {{ quote . }}}}
+        - {name: access, secret: {secretName: {{ quote . }}, defaultMode: {{ $secretMode }}}}
         {{- end }}
         {{- if not .Values.persistence.enabled }}
         - {name: data, emptyDir: {}}
@@ -65,6 +87,7 @@ spec:
         - name: token
           secret:
             secretName: {{ .Values.consul.existingSecret | default $name | quote }}
+            defaultMode: {{ $secretMode }}
             items: [{key: token, path: token}]
         {{- end }}
   {{- if .Values.persistence.enabled }}

@@ -100,6 +100,25 @@ class ChartTest {
         assertThrows(IOException.class, () -> template("--set=tls.https=true"));
     }
 
+    @Test
+    void cas_come_from_a_bundle_and_a_revocation_restarts_no_pod() throws Exception {
+        String tls =
+                "--set=tls.existingSecret=certs,tls.peers={*.a},tls.caBundle.configMap=roots,tls.caBundle.key=all.pem";
+        Manifest manifest = template(tls + ",tls.deny={x.a,y.a}");
+        assertEquals(template(tls).pod(), manifest.pod());
+        ConfigMap denied = manifest.all(ConfigMap.class).get(0);
+        assertEquals(Map.of("deny", "x.a\ny.a"), denied.getData());
+        assertEquals("/run/hearsay-ca/ca.crt", flag(manifest.container(), "-tls-ca="));
+        assertEquals(
+                List.of(denied.getMetadata().getName(), "roots"),
+                manifest.pod().getSpec().getVolumes().stream()
+                        .filter(each -> each.getConfigMap() != null)
+                        .map(each -> each.getConfigMap().getName())
+                        .toList());
+        assertThrows(IOException.class, () -> template(tls + ",tls.caBundle.secret=roots"));
+        assertThrows(IOException.class, () -> template("--set=tls.deny={x.a}"));
+    }
+
     private static void assertServicesLeadToPods(Manifest manifest) {
         Service headless = manifest.headlessService();
         assertTrue(headless.getSpec().getPublishNotReadyAddresses());
