@@ -61,9 +61,9 @@ groups:
           summary: "The members of {{ $labels.job }} disagree on how many are alive"
           description: "The network is split, or a member has not joined."
 
-      # This also finds a split into equal halves.
+      # This also finds a split into equal halves. Members that were replaced do not count.
       - alert: HearsayMemberFailed
-        expr: max by (job) (hearsay_members{status="failed"}) > 0
+        expr: max by (job) (hearsay_members{status="failed"} unless ignoring (status) hearsay_members_missing == 0) > 0
         for: 10m
         labels: {severity: warning}
         annotations:

@@ -10,6 +10,8 @@ tests:
       - {series: 'hearsay_reached{job="shop", instance="cut-off"}', values: 1x20 0x20}
       - {series: 'hearsay_members{job="shop", instance="cut-off", status="failed"}', values: 0x20 2x20}
       - {series: 'hearsay_members{job="shop", instance="well", status="alive"}', values: 3x40}
+      - {series: 'hearsay_members{job="replaced", instance="well", status="failed"}', values: 1x40}
+      - {series: 'hearsay_members_missing{job="replaced", instance="well"}', values: 0x40}
       - {series: 'hearsay_refutations_total{job="shop", instance="lossy"}', values: 2x20 3+1x20}
       - {series: 'hearsay_lag_worst_minute_seconds{job="shop", instance="slow"}', values: 0.1x20 2x20}
       - {series: 'hearsay_encrypted{job="shop", instance="open"}', values: 1x20 0x20}

@@ -2,12 +2,15 @@ package dev.hearsay.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hearsay.Hearsay;
 import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.api.Cluster;
 import dev.hearsay.net.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -134,6 +137,34 @@ class OperatorMistakesTest {
         JsonNode report = new ObjectMapper().readTree(a.type("doctor", "-format=json"));
         assertEquals("b", report.at("/unanswered/0/member").asText());
         assertEquals("false", report.path("healthy").asText());
+    }
+
+    @Test
+    void defaultLimitsOfDifferentHeapsAreOnlyANote() throws Exception {
+        AgentProcess a = start("a", A);
+        try (Cluster application = Hearsay.builder().name("b").bind(B).seeds(A).start()) {
+            Await.until(
+                    "it has joined",
+                    BOUND,
+                    () -> a.view(application.self().name()).equals("alive"));
+            assertHas(
+                    a.type("doctor"),
+                    "Note: setting_differs",
+                    "Note: no_store",
+                    "Members examined: 2. Problems found: 0.");
+        }
+    }
+
+    @Test
+    void writesAndBackupsAreLoggedWithoutValues() throws Exception {
+        AgentProcess a = start("a", A, "-http-addr=" + A);
+        a.type("map", "put", "m", "k", "hunter2");
+        a.type("state", "export", folder + "/backup");
+        a.get(7474, "/v1/state/backup");
+        a.awaitLog("RPC state-write map-put m k from");
+        a.awaitLog("RPC state-export from");
+        a.awaitLog("HTTP GET /v1/state/backup from");
+        assertFalse(a.log().contains("hunter2"));
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.hearsay.TransportMode;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.StreamFailure;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.net.check.NetCheckRunner;
 import dev.hearsay.net.dns.DnsLookup;
 import dev.hearsay.net.file.Uninterrupted;
@@ -85,6 +86,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
                 settings.config,
                 settings.serf,
                 settings.state,
+                HeapShare.fit(StateConfig.DEFAULTS, Runtime.getRuntime().maxMemory()),
                 settings.messages,
                 settings.interceptor,
                 settings.voters,

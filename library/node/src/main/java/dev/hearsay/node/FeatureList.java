@@ -53,7 +53,7 @@ final class FeatureList {
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodePool.class, context -> new NodePool(context, joins));
         all.add(LoopTime.class, LoopTime::new);
-        all.add(NodeConditions.class, context -> new NodeConditions(context, version))
+        all.add(NodeConditions.class, context -> new NodeConditions(context, version, all::examine))
                 .answers(NodeConditions::answer);
         all.get(NodeConditions.class);
         if (!node.setup().voters().names().isEmpty()) {

@@ -2,6 +2,7 @@ package dev.hearsay.node;
 
 import dev.hearsay.core.Event;
 import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
@@ -154,6 +155,13 @@ final class Features implements Feature {
     public void onTurnEnd() {
         for (Feature feature : running) {
             feature.onTurnEnd();
+        }
+    }
+
+    @Override
+    public void examine(Checkup checkup) {
+        for (Feature feature : running) {
+            feature.examine(checkup);
         }
     }
 

@@ -6,14 +6,17 @@ import dev.hearsay.agent.PlainText;
 import dev.hearsay.agent.cli.command.FormattedCommand;
 import dev.hearsay.agent.cli.output.Columns;
 import dev.hearsay.agent.lean.GoJson;
-import dev.hearsay.agent.remote.Doctor;
 import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.api.Condition;
+import dev.hearsay.api.PoolReport;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import picocli.CommandLine.Command;
 
 /** {@code hearsay doctor}. */
@@ -23,7 +26,7 @@ import picocli.CommandLine.Command;
         customSynopsis = "hearsay doctor [options]",
         description = {
             "",
-            "Asks all members what is wrong with them. It prints each condition with its remedy, the settings that differ but must agree, the versions, and who did not answer.",
+            "Asks all members what is wrong with them. It prints each problem and note with its remedy, the settings that differ but must agree, the versions, and who did not answer.",
             ""
         },
         footer = {
@@ -32,7 +35,7 @@ import picocli.CommandLine.Command;
             "  hearsay doctor",
             "  hearsay doctor -format=json",
             "",
-            "Exits with 1 if it finds something. Different versions alone are no finding."
+            "Exits with 1 if it finds a problem. Notes and different versions are no problems."
         })
 final class DoctorCommand extends FormattedCommand {
     /** The text names this many members of a group. JSON has all. */
@@ -53,7 +56,7 @@ final class DoctorCommand extends FormattedCommand {
     protected int run(RpcClient agent) throws IOException, RpcException {
         ObjectMapper mapper = new ObjectMapper().disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
         byte[] body = agent.doctor();
-        Doctor.Report report = mapper.readValue(body, Doctor.Report.class);
+        PoolReport report = mapper.readValue(body, PoolReport.class);
         if (json) {
             out.println(GoJson.show(mapper.readValue(body, Object.class)));
         } else {
@@ -62,25 +65,36 @@ final class DoctorCommand extends FormattedCommand {
         return report.healthy() ? 0 : 1;
     }
 
-    private void print(Doctor.Report report) {
-        report.conditions()
-                .forEach(each -> section(
-                        each.member() + ": " + each.name(), List.of(each.detail(), "Remedy: " + each.remedy())));
+    private void print(PoolReport report) {
+        int conditions = print("", report.conditions());
         report.differences().forEach((key, values) -> section(key + " differs, but must agree", groups(values)));
         section(
                 "No answer",
                 report.unanswered().stream()
                         .map(each -> each.member() + ": " + each.reason())
                         .toList());
+        // An agent of release 0.4 sends none.
+        print("Note: ", Objects.requireNonNullElse(report.notes(), List.of()));
         List<String> versions = new ArrayList<>(groups(report.versions()));
         if (!report.unsupported().isEmpty()) {
             versions.add("Serf, or Hearsay before 0.4 (not examined): " + names(report.unsupported()));
         }
         section("Versions", versions);
-        int problems = report.conditions().size()
-                + report.differences().size()
-                + report.unanswered().size();
+        int problems =
+                conditions + report.differences().size() + report.unanswered().size();
         out.println("Members examined: " + report.answered() + ". Problems found: " + problems + ".");
+    }
+
+    /** Prints what several members report alike only once, and returns the number of sections. */
+    private int print(String prefix, List<PoolReport.Finding> findings) {
+        Map<Condition, List<String>> reporters = new LinkedHashMap<>();
+        findings.forEach(each -> reporters
+                .computeIfAbsent(new Condition(each.name(), each.detail(), each.remedy()), absent -> new ArrayList<>())
+                .add(each.member()));
+        reporters.forEach((found, members) -> section(
+                prefix + (members.contains("") ? "" : names(members) + ": ") + found.name(),
+                List.of(found.detail(), "Remedy: " + found.remedy())));
+        return reporters.size();
     }
 
     private void section(String heading, List<String> paragraphs) {

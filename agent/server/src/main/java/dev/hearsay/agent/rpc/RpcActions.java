@@ -5,10 +5,10 @@ import static dev.hearsay.agent.rpc.RpcEncoder.map;
 import dev.hearsay.agent.Causes;
 import dev.hearsay.agent.http.json.Json;
 import dev.hearsay.agent.http.json.LeasesBody;
-import dev.hearsay.agent.remote.Doctor;
 import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Conditions;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.QueryRequest;
@@ -81,7 +81,8 @@ final class RpcActions {
             case REQUEST -> done(new RpcMessages(cluster).request(body));
             case TOPIC_PUBLISH -> done(new RpcMessages(cluster).publish(body));
             case TOPIC_SUBSCRIBERS -> done(new RpcMessages(cluster).subscribers(body));
-            case DOCTOR -> done(map("JSON", Json.bytes(Doctor.examine(cluster))));
+            case DOCTOR ->
+                done(map("JSON", Json.bytes(await(Conditions.of(cluster).examinePool()))));
             case LEASES -> done(leases());
             case MODELS_LIST -> done(new RpcModels(cluster).list(body));
             case SERVICES_LIST -> done(new RpcServices(cluster.services()).list(body.text("Name")));

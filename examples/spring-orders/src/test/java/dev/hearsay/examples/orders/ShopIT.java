@@ -144,6 +144,7 @@ class ShopIT {
         assertContains("\"liveMembers\"", get("/actuator/health/hearsay"));
         assertContains("\"stock\"", get("/actuator/health/discoveryComposite"));
         assertContains("127.0.0.1:" + port(stock), get("/actuator/hearsay"));
+assertContains("\"notes\"", get("/actuator/hearsay/doctor"));
         assertContains("\"alive\"", get("/actuator/metrics/hearsay.members"));
     }
 

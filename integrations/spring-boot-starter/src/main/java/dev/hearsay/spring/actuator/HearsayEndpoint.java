@@ -2,11 +2,15 @@ package dev.hearsay.spring.actuator;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Conditions;
+import dev.hearsay.api.PoolReport;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
 
 /** {@code /actuator/hearsay}: the cluster as this node sees it. */
 @Endpoint(id = "hearsay")
@@ -36,6 +40,12 @@ public final class HearsayEndpoint {
                 cluster.members().stream().map(ClusterMember::toMap).toList(),
                 services,
                 cluster.stats());
+    }
+
+    /** {@code /actuator/hearsay/doctor}: the report of {@code hearsay doctor}. Any other part gives 404. */
+    @ReadOperation
+    public @Nullable PoolReport part(@Selector String part) {
+        return part.equals("doctor") ? Conditions.of(cluster).examinePool().join() : null;
     }
 
     private List<Instance> instances(String service) {

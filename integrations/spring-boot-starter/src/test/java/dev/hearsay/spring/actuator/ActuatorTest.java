@@ -93,6 +93,9 @@ class ActuatorTest {
                                     .containsEntry("hearsay.condition_lease_lost", "1");
                         });
                         assertEquals("UP", indicator.health().getStatus().getCode(), "a restart would not help");
+                        assertThat(new HearsayEndpoint(context.getBean(Cluster.class)).part("doctor"))
+                                .asString()
+                                .contains("healthy=false", "voter_missing");
                     });
         } finally {
             voter.close();

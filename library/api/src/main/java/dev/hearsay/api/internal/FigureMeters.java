@@ -34,6 +34,7 @@ public final class FigureMeters {
             "links",
             "member_time",
             "members_live",
+            "members_missing",
             "query_queue",
             "query_time",
             "reached",

@@ -2,10 +2,11 @@ package dev.hearsay.node.condition;
 
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
+import dev.hearsay.api.PoolReport;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Reach;
 import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.NodeSetup;
@@ -14,7 +15,6 @@ import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.PublishedView;
 import dev.hearsay.node.runtime.ReachAdvice;
-import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.Durations;
 import dev.hearsay.wire.KeyFingerprint;
 import dev.hearsay.wire.Keyring;
@@ -22,8 +22,8 @@ import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Offers a node's conditions to the application and to other members, and keeps those that follow from its member list. */
@@ -31,21 +31,26 @@ public final class NodeConditions implements Conditions, Feature {
     private final FeatureContext context;
     private final ConditionList list;
     private final Supplier<String> version;
+    private final Consumer<Checkup> checks;
+    private final MissingMembers missing = new MissingMembers();
     private Reach reach = Reach.REACHED;
     private long checkedMembers = -1;
 
-    public NodeConditions(FeatureContext context, Supplier<String> version) {
+    /** The checks are those of all features that have started. */
+    public NodeConditions(FeatureContext context, Supplier<String> version, Consumer<Checkup> checks) {
+        this.checks = checks;
         this.context = context;
         this.list = context.loop().conditions();
         this.version = version;
     }
 
-    /** Lets the node answer {@link MemberReport#REQUEST}. */
+    /** Lets the node answer the doctor. */
     public static void answer(FeatureContext context, Requests requests) {
         requests.register(
                 MemberReport.REQUEST,
-                request -> CompletableFuture.completedFuture(
-                        context.feature(NodeConditions.class).report().encode()));
+                request -> context.promises()
+                        .ask((node, now) ->
+                                context.feature(NodeConditions.class).report().encode()));
     }
 
     @Override
@@ -67,29 +72,32 @@ public final class NodeConditions implements Conditions, Feature {
         });
     }
 
-    /** Returns this node's report. Any thread. */
-    public MemberReport report() {
+    @Override
+    public CompletableFuture<PoolReport> examinePool() {
+        CompletableFuture<PoolReport> result = context.promises().make();
+        context.loop().command(() -> {
+            context.loop().publish();
+            new Examination(context, result).start(missing);
+        });
+        return result;
+    }
+
+    private MemberReport report() {
+        MemberReport report = new MemberReport(version.get());
+        report.problems.addAll(current());
+        checks.accept(report);
+        return report;
+    }
+
+    /** Adds the settings of membership itself. */
+    @Override
+    public void examine(Checkup checkup) {
         NodeSetup setup = context.setup();
-        Map<String, String> settings = new TreeMap<>();
-        settings.put("datacenter", setup.datacenter());
-        Voters voters = setup.voters();
-        if (!voters.names().isEmpty()) {
-            String group = voters.group().isEmpty() ? "" : " of " + voters.group();
-            settings.put("voters" + group, String.join(",", voters.names()));
-            settings.put("max_lease_term" + group, Durations.text(voters.maxTerm()));
-        }
-        settings.put("profile", "a probe every " + time(setup.config().protocolPeriodNanos()));
-        settings.put("reconnect_timeout", time(setup.config().reapFailedAfterNanos()));
+        checkup.setting("datacenter", setup.datacenter());
+        checkup.setting("profile", "a probe every " + time(setup.config().protocolPeriodNanos()));
+        checkup.setting("reconnect_timeout", time(setup.config().reapFailedAfterNanos()));
         Keyring keys = context.loop().wire().keyring();
-        settings.put("encrypt_key", keys == null ? "none" : "fingerprint " + KeyFingerprint.of(keys.primary()));
-        if (setup.state().enabled()) {
-            settings.put("state_max_entries", String.valueOf(setup.state().maxEntries()));
-            settings.put("state_max_bytes", String.valueOf(setup.state().maxBytes()));
-            settings.put("state_max_value", String.valueOf(setup.state().maxValueBytes()));
-            settings.put("state_grace", time(setup.state().graceNanos()));
-        }
-        settings.values().removeIf(String::isEmpty);
-        return new MemberReport(version.get(), settings, current());
+        checkup.setting("encrypt_key", keys == null ? "none" : "fingerprint " + KeyFingerprint.of(keys.primary()));
     }
 
     private static String time(long nanos) {
@@ -99,11 +107,13 @@ public final class NodeConditions implements Conditions, Feature {
     @Override
     public void addFigures(Map<String, Object> figures) {
         list.addFigures(figures);
+        figures.put("hearsay.members_missing", missing.count());
     }
 
     @Override
     public void onEvents(List<Event> events) {
         PublishedView view = context.loop().snapshot();
+        missing.onEvents(events, view.live());
         for (Event event : events) {
             if (event instanceof Event.ReachChanged changed) {
                 reach = changed.reach();
@@ -144,9 +154,6 @@ public final class NodeConditions implements Conditions, Feature {
             if (!context.setup().datacenter().isEmpty()) {
                 checkDatacenters(view);
             }
-            if (!context.setup().voters().names().isEmpty()) {
-                checkVoters(view);
-            }
         }
     }
 
@@ -172,23 +179,5 @@ public final class NodeConditions implements Conditions, Feature {
             }
         }
         list.clear(ConditionKind.DATACENTERS_MIXED);
-    }
-
-    private void checkVoters(PublishedView view) {
-        Voters own = context.setup().voters();
-        for (Member member : view.members()) {
-            int other = member.claimed() == MemberState.LEFT ? 0 : own.digestOf(member.meta());
-            if (other != 0 && other != own.digest()) {
-                list.raise(
-                        ConditionKind.VOTERS_DIFFER,
-                        "member '" + member.name() + "' names other voters than " + own.names()
-                                + " or another maximum term, and at most one of the lists grants leases",
-                        member.claimed().live()
-                                ? "give it the same voters, or have it leave"
-                                : "start it with the same voters. If it has stopped for good, remove it with 'hearsay force-leave' or Cluster.forceLeave");
-                return;
-            }
-        }
-        list.clear(ConditionKind.VOTERS_DIFFER);
     }
 }

@@ -27,6 +27,9 @@ public interface Feature {
     /** Adds the feature's figures to the node's statistics. Any thread. */
     default void addFigures(Map<String, Object> figures) {}
 
+    /** Tells the doctor the settings that members must share, and the mistakes that the feature sees. It changes nothing. */
+    default void examine(Checkup checkup) {}
+
     /** Ends all work, because the node has stopped. The node is closed when the result completes, which never fails. */
     default CompletableFuture<Void> stop() {
         return CompletableFuture.completedFuture(null);

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param config the protocol's settings
  * @param serf the limits of Serf's layer; ignored on bare memberlist
  * @param state whether and how state is shared; ignored on bare memberlist
+ * @param stateDefaults what {@code state} would be without the user's settings. Its limits may follow the heap
  * @param messages the limits of requests and links
  * @param interceptor surrounds requests; null for none
  * @param voters who votes on leases
@@ -44,6 +45,7 @@ public record NodeSetup(
         Config config,
         SerfConfig serf,
         StateConfig state,
+        StateConfig stateDefaults,
         MessageConfig messages,
         @Nullable RequestInterceptor interceptor,
         Voters voters,

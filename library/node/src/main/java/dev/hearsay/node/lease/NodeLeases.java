@@ -17,6 +17,7 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
@@ -92,6 +93,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Voters voters;
+    private final VoterChecks checks;
     private final ClaimTable table = new ClaimTable();
     private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
@@ -113,6 +115,7 @@ public final class NodeLeases implements Leases, HandsOver {
         this.context = context;
         this.loop = context.loop();
         this.voters = context.setup().voters();
+        this.checks = new VoterChecks(loop, voters);
     }
 
     // ---- what applications call
@@ -439,7 +442,13 @@ public final class NodeLeases implements Leases, HandsOver {
     }
 
     @Override
+    public void examine(Checkup checkup) {
+        checks.examine(checkup);
+    }
+
+    @Override
     public void onEvents(List<Event> events) {
+        checks.compareLists();
         for (Event event : events) {
             if (protocol != null && event instanceof Event.MemberEvent about) {
                 follow(protocol, about.member().name());

@@ -60,6 +60,10 @@ final class HandoverDriver implements HandoverOutbox {
         return log.warnings();
     }
 
+    String obstacle() {
+        return log.obstacle();
+    }
+
     /** Takes the place of a closed handover with the same name, which may not have finished. */
     void succeed(HandoverDriver earlier) {
         earlier.input(() -> {

@@ -27,12 +27,17 @@ final class HandoverLog {
         PARTITION_STATES_MERGED
     }
 
+    /** A stalled handover reports again within a timeout and a retry. */
+    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(12);
+
     private final Host host;
     private final HandoverSettings settings;
     private final Counters<Count> counters;
     private final LogLimit obstacles = new LogLimit();
     private final Map<Discard, List<Integer>> discards = new EnumMap<>(Discard.class);
     private volatile List<String> warnings = List.of();
+    private String lastObstacle = "";
+    private long stalledAt;
 
     HandoverLog(Host host, HandoverSettings settings, Counters<Count> counters) {
         this.host = host;
@@ -78,7 +83,14 @@ final class HandoverLog {
                 settings.name());
     }
 
+    /** Returns what the handover has been waiting for lately; empty for nothing. */
+    String obstacle() {
+        return host.loop().nanoTime() - stalledAt < STALL_NANOS ? lastObstacle : "";
+    }
+
     void stalled(String obstacle) {
+        lastObstacle = obstacle;
+        stalledAt = host.loop().nanoTime();
         if (obstacles.pass(host.loop().nanoTime())) {
             log.warn("{}: the handover of partitions '{}' waits: {}", host.name(), settings.name(), obstacle);
         }

@@ -92,6 +92,10 @@ final class LivePartitions implements Partitions {
         return name;
     }
 
+    @Nullable String service() {
+        return service;
+    }
+
     @Nullable HandoverDriver handover() {
         return handover;
     }

@@ -9,6 +9,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.request.Requests;
@@ -151,6 +152,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
                 onMembersChanged();
             }
         }
+    }
+
+    @Override
+    public void examine(Checkup checkup) {
+        PartitionChecks.examine(open, checkup);
     }
 
     @Override

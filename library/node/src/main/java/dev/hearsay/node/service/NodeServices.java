@@ -15,6 +15,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Prng;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.runtime.Figures;
@@ -162,6 +163,13 @@ public final class NodeServices implements Services, HandsOver {
                         ? listing(name)
                         : listing(name).zones(preferred).next())
                 .next();
+    }
+
+    @Override
+    public void examine(Checkup checkup) {
+        if (preference.current() != null) {
+            ZoneChecks.examine(context.members().self(), this, checkup);
+        }
     }
 
     @Override

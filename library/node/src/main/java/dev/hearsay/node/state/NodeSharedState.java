@@ -24,6 +24,7 @@ import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
@@ -278,6 +279,11 @@ public final class NodeSharedState implements State, Feature {
                 delays.count(turnMillis - written);
             }
         }
+    }
+
+    @Override
+    public void examine(Checkup checkup) {
+        StateChecks.examine(context.setup(), core.vitals(), store != null, checkup);
     }
 
     /** Closes the store, and completes when everything is saved. */

@@ -55,7 +55,7 @@ class MismatchTest {
         mismatch.onDropped("packet", FROM, otherKey);
 
         String other = "node 'n': dropped a packet from 127.9.8.7:65: No installed keys could decrypt the message: "
-                + "the keys differ: compare the keys of both sides [key_mismatch]";
+                + "the keys differ: compare the keys of both sides, or give separate applications each its own label (hearsay.label) [key_mismatch]";
         assertEquals(
                 List.of(
                         other,

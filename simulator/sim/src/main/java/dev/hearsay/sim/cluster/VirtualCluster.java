@@ -14,6 +14,7 @@ import dev.hearsay.core.Node;
 import dev.hearsay.core.Outbox;
 import dev.hearsay.core.membership.DenseMemberTable;
 import dev.hearsay.core.membership.MemberTable;
+import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.node.NodeCluster;
 import dev.hearsay.node.NodeHost;
 import dev.hearsay.node.feature.NodeSetup;
@@ -86,6 +87,7 @@ final class VirtualCluster extends NodeCluster<VirtualLoop> {
                 settings.config(),
                 settings.serf(),
                 settings.state(),
+                StateConfig.DEFAULTS,
                 settings.messages(),
                 null,
                 settings.voters().apply(node.index()),

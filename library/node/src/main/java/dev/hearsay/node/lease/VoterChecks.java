@@ -1,0 +1,106 @@
+package dev.hearsay.node.lease;
+
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.core.membership.MemberState;
+import dev.hearsay.node.feature.Checkup;
+import dev.hearsay.node.runtime.ConditionKind;
+import dev.hearsay.node.runtime.ConditionList;
+import dev.hearsay.node.runtime.Locality;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.Voters;
+import dev.hearsay.node.text.Durations;
+import dev.hearsay.wire.Tags;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Finds mistakes in the choice of voters. On the loop. */
+final class VoterChecks {
+    private final NodeLoop loop;
+    private final Voters own;
+    private long checkedMembers = -1;
+
+    VoterChecks(NodeLoop loop, Voters own) {
+        this.loop = loop;
+        this.own = own;
+    }
+
+    void examine(Checkup checkup) {
+        if (own.names().isEmpty()) {
+            return;
+        }
+        String group = own.group().isEmpty() ? "" : " of " + own.group();
+        checkup.setting("voters" + group, String.join(",", own.names()));
+        checkup.setting("max_lease_term" + group, Durations.text(own.maxTerm()));
+        if (own.names().size() % 2 == 0) {
+            checkup.note(
+                    "voters_even",
+                    own.names().size() + " voters survive no more failures than "
+                            + (own.names().size() - 1),
+                    "name three or five");
+        }
+        Map<Locality, Integer> zones = new TreeMap<>();
+        for (String name : own.names()) {
+            Member voter = loop.member(name);
+            if (voter == null || !voter.claimed().live()) {
+                checkup.problem(
+                        "voter_missing",
+                        "the voter '" + name + "' " + (voter == null ? "is no member" : "does not run"),
+                        "start it under that name, or correct the voters on all members");
+            } else if (own.digestOf(voter.meta()) == 0) {
+                checkup.problem(
+                        "voter_outside_group",
+                        "the voter '" + name + "' does not vote in "
+                                + (own.group().isEmpty()
+                                        ? "the unnamed lease group"
+                                        : "the lease group '" + own.group() + "'"),
+                        "give both the same lease_group and voters");
+            } else {
+                zones.merge(Locality.of(Tags.decode(voter.meta())), 1, Integer::sum);
+            }
+        }
+        zones.forEach((zone, count) -> examineZone(zone, count, checkup));
+    }
+
+    /** With only two zones, one has a majority however the voters are placed. */
+    private void examineZone(Locality zone, int count, Checkup checkup) {
+        int all = own.names().size();
+        if (zone.zone().isEmpty() || count == 1 || all - count >= own.majority()) {
+            return;
+        }
+        String detail =
+                count + " of " + all + " voters are in zone " + zone + ", so no lease is granted while it is down";
+        if (count == all) {
+            checkup.problem(
+                    "voters_in_one_zone",
+                    detail,
+                    "spread them over zones. If there is only one, give them no tag 'zone'");
+        } else {
+            checkup.note("voters_share_zone", detail, "spread them over three zones");
+        }
+    }
+
+    /** Keeps the condition {@code voters_differ}. */
+    void compareLists() {
+        PublishedView view = loop.snapshot();
+        if (own.names().isEmpty() || view.version() == checkedMembers) {
+            return;
+        }
+        checkedMembers = view.version();
+        ConditionList list = loop.conditions();
+        for (Member member : view.members()) {
+            int other = member.claimed() == MemberState.LEFT ? 0 : own.digestOf(member.meta());
+            if (other != 0 && other != own.digest()) {
+                list.raise(
+                        ConditionKind.VOTERS_DIFFER,
+                        "member '" + member.name() + "' names other voters than " + own.names()
+                                + " or another maximum term, and at most one of the lists grants leases",
+                        member.claimed().live()
+                                ? "give it the same voters, or have it leave"
+                                : "start it with the same voters. If it has stopped for good, remove it with 'hearsay force-leave' or Cluster.forceLeave");
+                return;
+            }
+        }
+        list.clear(ConditionKind.VOTERS_DIFFER);
+    }
+}
