@@ -143,10 +143,7 @@ class OperatorMistakesTest {
     void defaultLimitsOfDifferentHeapsAreOnlyANote() throws Exception {
         AgentProcess a = start("a", A);
         try (Cluster application = Hearsay.builder().name("b").bind(B).seeds(A).start()) {
-            Await.until(
-                    "it has joined",
-                    BOUND,
-                    () -> a.view(application.self().name()).equals("alive"));
+            Await.until("it has joined", BOUND, () -> application.members().size() == 2);
             assertHas(
                     a.type("doctor"),
                     "Note: setting_differs",

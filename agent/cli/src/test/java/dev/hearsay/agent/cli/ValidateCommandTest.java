@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.net.TestCa;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -34,6 +35,29 @@ class ValidateCommandTest {
                 "Warning: 'RejoinAfterLeave' enabled without snapshot file\n", err.toString(StandardCharsets.UTF_8));
         assertEquals(0, run("validate", "-quiet", folder.toString()));
         assertEquals("", out.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void certificatesAreCheckedAsAtTheStartAndTokensAreDescribed() throws IOException {
+        Path issued = new TestCa(folder).issue("a");
+        String config = write("a.yaml", """
+                node_name: a
+                tls_cert: %1$s/tls.crt
+                tls_key: %1$s/tls.key
+                tls_ca: %1$s/ca.crt
+                tls_peers: [a.test]
+                tls_deny_file: %2$s
+                http_access_file: %3$s
+                tls: {defaults: {verify_incoming: true}}
+                """.formatted(
+                                issued, write("deny", "CN=b"), write("access", "web read prefix=a,b/ " + KEY)))
+                .toString();
+        assertEquals(0, run("validate", config), () -> err.toString(StandardCharsets.UTF_8));
+        assertTrue(out.toString(StandardCharsets.UTF_8).contains("keys that begin with 'a,b/'"));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("deny, line 1: the subject"));
+        TestCa.trusting(issued, new TestCa(folder));
+        assertEquals(1, run("validate", config));
+        assertTrue(err.toString(StandardCharsets.UTF_8).contains("is not trusted by"));
     }
 
     @Test
