@@ -12,9 +12,12 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -53,8 +56,11 @@ public final class JdbcSeeds implements SeedSource {
             "INSERT INTO hearsay_seeds (member_name, pool, address, seen_at) VALUES (?, ?, ?, CURRENT_TIMESTAMP(3))";
     private static final String DELETE = "DELETE FROM hearsay_seeds WHERE member_name = ? AND pool = ? AND address = ?";
     private static final String DELETE_OLD = "DELETE FROM hearsay_seeds WHERE pool = ? AND " + IS_OLD;
-    private static final String READ =
-            "SELECT address, " + IS_OLD + " FROM hearsay_seeds WHERE pool = ? ORDER BY seen_at DESC LIMIT " + MAX_ROWS;
+    private static final String READ = "SELECT address, " + IS_OLD
+            + ", member_name FROM hearsay_seeds WHERE pool = ? ORDER BY seen_at DESC LIMIT " + MAX_ROWS;
+
+    /** The starter's default name of a member: its application's name with a random suffix. */
+    private static final Pattern INSTANCE = Pattern.compile("(.+)-[0-9a-f]{8}");
 
     private final DataSource database;
     private final String pool;
@@ -68,6 +74,9 @@ public final class JdbcSeeds implements SeedSource {
 
     /** Whether it has deleted old rows once. In a large pool they are not among those that it reads. */
     private boolean swept;
+
+    /** The addresses of the last answer that instances of this member's application have renewed lately. */
+    private volatile Set<String> siblings = Set.of();
 
     private interface Work {
         void run(Connection connection) throws SQLException;
@@ -101,7 +110,7 @@ public final class JdbcSeeds implements SeedSource {
         List<String> seeds = new ArrayList<>();
         withConnection(connection -> {
             announce(connection, self);
-            boolean anyOld = read(connection, seeds);
+            boolean anyOld = read(connection, seeds, application(self.name()));
             if (seeds.size() < MAX_ROWS && !seeds.contains(announced)) {
                 throw new SQLException(
                         "the row that was just written is missing: read from the primary, not a replica");
@@ -129,6 +138,12 @@ public final class JdbcSeeds implements SeedSource {
         return true;
     }
 
+    /** Returns false only for another instance of this Spring application, because applications may share a table. */
+    @Override
+    public boolean mayBeForeign(String seed) {
+        return !siblings.contains(requireNonNull(seed, "seed is null"));
+    }
+
     private void announce(Connection connection, ClusterMember self) throws SQLException {
         String address = Address.of(
                         self.address().getAddress().getAddress(), self.address().getPort())
@@ -151,16 +166,29 @@ public final class JdbcSeeds implements SeedSource {
     }
 
     /** Adds the newest addresses to the list, and returns whether any is old. */
-    private boolean read(Connection connection, List<String> addresses) throws SQLException {
+    private boolean read(Connection connection, List<String> addresses, String application) throws SQLException {
+        Set<String> same = new HashSet<>();
         boolean anyOld = false;
         try (PreparedStatement statement = connection.prepareStatement(READ);
                 ResultSet rows = bind(statement, pool).executeQuery()) {
             while (rows.next()) {
                 addresses.add(rows.getString(1));
                 anyOld |= rows.getBoolean(2);
+                if (!rows.getBoolean(2)
+                        && !application.isEmpty()
+                        && application.equals(application(rows.getString(3)))) {
+                    same.add(rows.getString(1));
+                }
             }
         }
+        siblings = same;
         return anyOld;
+    }
+
+    /** Returns the application that a member's name shows; empty if it shows none. */
+    private static String application(String member) {
+        Matcher name = INSTANCE.matcher(member);
+        return name.matches() ? name.group(1) : "";
     }
 
     private static int update(Connection connection, String sql, String... values) throws SQLException {

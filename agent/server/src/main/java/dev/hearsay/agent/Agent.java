@@ -115,8 +115,11 @@ public final class Agent {
                     .expectOthers(
                             "it has discovered no other member", "check that multicast gets through, or give it seeds");
         }
-        JoinGate gate = JoinGate.start(cluster, joining.expectsOthers(remembered), settings.time(Setting.JOIN_WAIT));
-        started.push(gate);
+        JoinGate gate = new JoinGate(
+                cluster,
+                joining.expectsOthers(remembered),
+                settings.time(Setting.JOIN_WAIT),
+                cluster::certificateExpired);
         cluster.startServices();
         if (settings.has(Setting.A2A_CARD)) {
             A2aCards.publish(cluster, settings.file(Setting.A2A_CARD));
@@ -153,6 +156,7 @@ public final class Agent {
         if (!lifecycle.ending()) {
             showLog();
             joining.retry();
+            gate.onSeeded();
         }
         return lifecycle.end(cluster, settings.time(Setting.BROADCAST_TIMEOUT));
     }

@@ -73,6 +73,10 @@ final class AgentCluster implements Cluster {
                 : changed.thenRun(() -> save(file, node.self().tags()));
     }
 
+    boolean certificateExpired() {
+        return node.certificateExpired();
+    }
+
     private static void save(TagsFile file, Map<String, String> tags) {
         try {
             file.save(tags);

@@ -5,6 +5,7 @@ import dev.hearsay.agent.config.AgentSettings;
 import dev.hearsay.agent.config.Setting;
 import dev.hearsay.agent.http.routes.RunningAgent;
 import dev.hearsay.api.Cluster;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.runtime.Reading;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -49,6 +50,9 @@ record HttpHost(
         if (lifecycle.ending()) {
             // Scripts tell a drain from a start by this text.
             return "the agent is ending";
+        }
+        if (cluster.feature(NodeLifecycle.class).phase().departing()) {
+            return "this member leaves the cluster";
         }
         return voting.isDone() ? gate.reason() : "this voter abstains for 5 s after its start";
     }

@@ -8,14 +8,11 @@ import dev.hearsay.api.Codec;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
-import dev.hearsay.node.condition.NodeConditions;
-import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.sim.Network;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +24,7 @@ class JoinGateTest {
     private static final Network SLOW = Network.lan().withBandwidth(200_000);
 
     private final SimulatedClusters nodes = SimulatedClusters.of(3).start();
+    private boolean expired;
 
     @Test
     void anAgentThatExpectsNobodyDoesNotWait() {
@@ -122,7 +120,7 @@ class JoinGateTest {
         seeds(1, 0);
         nodes.await(() -> gate.reason().contains("fetching"), BOUND);
         nodes.crash(0);
-        assertTrue(nodes.await(gate::isOpen, BOUND).compareTo(JoinGate.STALLED.plus(WAIT)) < 0);
+        assertTrue(nodes.await(gate::isOpen, BOUND).compareTo(WAIT.plusMinutes(1)) < 0);
     }
 
     @Test
@@ -137,15 +135,35 @@ class JoinGateTest {
 
     @Test
     void refusedKeyKeepsItClosedBeyondTheWait() {
-        nodes.cluster(1)
-                .feature(NodeConditions.class)
-                .list()
-                .observe(ConditionKind.KEY_REFUSED, "refused", "use another");
+        nodes.wrongKey(2, true);
         JoinGate gate = gate(1, true, WAIT);
+        seeds(1, 2);
         nodes.run(WAIT.multipliedBy(4));
         assertFalse(gate.isOpen());
         seeds(1, 0);
         nodes.await(gate::isOpen, WAIT);
+    }
+
+    @Test
+    void aStartingProgramIsNotTakenForTheCluster() {
+        write(20, 10);
+        nodes.pause(0);
+        seeds(1, 0);
+        JoinGate gate = gate(2, true, BOUND);
+        seeds(2, 0, 1);
+        nodes.run(WAIT.multipliedBy(4));
+        assertFalse(gate.isOpen());
+        nodes.resume(0).await(() -> opensWith(20, 2, gate), BOUND);
+    }
+
+    @Test
+    void anExpiredCertificateClosesItUnlessTheWaitIsZero() {
+        JoinGate gate = gate(1, false, WAIT);
+        expired = true;
+        assertEquals("this agent's certificate has expired", gate.reason());
+        assertTrue(gate(2, false, Duration.ZERO).isOpen());
+        expired = false;
+        assertTrue(gate.isOpen());
     }
 
     @Test
@@ -166,10 +184,8 @@ class JoinGateTest {
     }
 
     private JoinGate gate(int node, boolean expectsOthers, Duration wait) {
-        JoinGate gate =
-                new JoinGate(nodes.cluster(node), wait, () -> nodes.now().toNanos());
-        gate.begin(expectsOthers);
-        var unused = nodes.scheduler(node).scheduleWithFixedDelay(gate::poll, 0, 20, TimeUnit.MILLISECONDS);
+        JoinGate gate = new JoinGate(nodes.cluster(node), expectsOthers, wait, () -> expired);
+        gate.onSeeded();
         return gate;
     }
 

@@ -9,7 +9,9 @@ import java.util.Map;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
@@ -21,7 +23,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /** Provides the {@link Cluster} bean, and ties it to the application's start and shutdown. */
-@AutoConfiguration
+@AutoConfiguration(before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnHearsay
 @EnableConfigurationProperties(HearsayProperties.class)
 @Import({ShedLockConfiguration.class, SeedTableConfiguration.class})
@@ -67,6 +69,12 @@ public final class HearsayAutoConfiguration {
             sources.keySet().forEach(source -> beans.registerDependentBean(source, cluster));
         }
         return List.copyOf(sources.values());
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(ApplicationAvailability.class)
+    static MemberAvailability applicationAvailability(ApplicationContext context) {
+        return new MemberAvailability(context);
     }
 
     @Bean

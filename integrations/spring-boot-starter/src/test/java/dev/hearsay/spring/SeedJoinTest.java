@@ -1,5 +1,6 @@
 package dev.hearsay.spring;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -11,9 +12,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /** The join timeout is longer than the timeout of a test, so a start that waits for it fails. */
@@ -76,6 +85,32 @@ class SeedJoinTest {
             joining(seed.self().address().getPort())
                     .run(context -> assertEquals(
                             2, context.getBean(Cluster.class).members().size()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50ms, REFUSING_TRAFFIC", "0, ACCEPTING_TRAFFIC"})
+    void a_refused_application_is_not_ready_unless_the_timeout_is_zero(String timeout, ReadinessState expected) {
+        Cluster seed = Hearsay.builder()
+                .name("seed")
+                .bind("127.0.0.1", 0)
+                .encrypt(SeedTableTest.KEY)
+                .start();
+        try (seed) {
+            joining(seed.self().address().getPort())
+                    .withConfiguration(AutoConfigurations.of(ApplicationAvailabilityAutoConfiguration.class))
+                    .withPropertyValues("hearsay.join-timeout=" + timeout)
+                    .run(context -> {
+                        ApplicationAvailability boot = context.getBean(ApplicationAvailability.class);
+                        await().until(() ->
+                                context.getBean(Cluster.class).stats().containsKey("hearsay.condition_key_refused"));
+                        AvailabilityChangeEvent.publish(
+                                context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
+                        assertEquals(expected, boot.getReadinessState());
+                        seed.close();
+                        await().atMost(Duration.ofMinutes(1))
+                                .until(() -> boot.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
+                    });
         }
     }
 

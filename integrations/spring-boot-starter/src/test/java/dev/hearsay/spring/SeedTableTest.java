@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.spring.join.FirstJoin;
 import java.time.Duration;
@@ -36,6 +37,29 @@ class SeedTableTest {
     void two_properties_and_a_table_make_a_cluster() {
         first.run(one -> later.run(
                 other -> assertThat(other.getBean(Cluster.class).members()).hasSize(2)));
+    }
+
+    @Test
+    void another_application_with_its_own_key_shares_the_table() {
+        first.run(one -> withOtherKey("billing")
+                .run(other ->
+                        assertThat(other.getBean(FirstJoin.class).readiness()).succeedsWithin(Duration.ofMinutes(1))));
+    }
+
+    @Test
+    void the_same_application_with_a_new_key_is_not_ready() {
+        first.run(one -> withOtherKey("orders")
+                .run(other -> await().atMost(Duration.ofMinutes(1))
+                        .until(() -> Lifecycle.of(other.getBean(Cluster.class))
+                                .reason()
+                                .contains("refuses this member's key"))));
+    }
+
+    private ApplicationContextRunner withOtherKey(String application) {
+        return plain.withPropertyValues(
+                "hearsay.encrypt=" + KEY.replace('T', 'U'),
+                "hearsay.join-timeout=50ms",
+                "spring.application.name=" + application);
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** Where a member stands between its start and its end. Any thread may call any method; none blocks. */
 public interface Lifecycle {
-    /** The phases, in the order in which a member passes them. It may skip some. */
+    /** The phases, in the order in which a member passes them. It may skip some, and may search again when it joins. */
     enum Phase {
         /** It looks for a member that is ready. */
         SEARCHING,
@@ -33,7 +33,7 @@ public interface Lifecycle {
             return compareTo(READY) > 0;
         }
 
-        /** Returns the name that metrics and JSON use, such as {@code handing_off}. */
+        /** Returns the name that JSON uses, such as {@code handing_off}. */
         public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
@@ -50,6 +50,21 @@ public interface Lifecycle {
 
     /** Returns the present phase. */
     Phase phase();
+
+    /** Returns why the member is not ready, for people; empty if it is ready. */
+    String reason();
+
+    /** Returns whether the member is past its arrival without having caught up with a ready member. */
+    boolean founded();
+
+    /**
+     * Makes the member search, and keeps it from founding a pool until the result is closed. It still becomes ready by
+     * catching up with a ready member. Use it while seeds are not yet known, or may appear late.
+     */
+    Subscription hold();
+
+    /** Lets the member found a pool even though a seed refuses it. It then lacks the state of that seed's pool. */
+    void ignoreRefusals();
 
     /** Calls the listener with the present phase and then with each change, in order, where listeners run. */
     Subscription watch(Consumer<? super Phase> listener);

@@ -20,8 +20,8 @@ public interface Pool {
     List<ClusterMember> liveMembers();
 
     /**
-     * Completes when this node has joined through its seeds and {@linkplain State#caughtUp() caught up} with the shared
-     * state. A node without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
+     * Completes when this node is {@linkplain Lifecycle ready}: it has caught up with a ready member, or has founded the
+     * pool with other newcomers. A node without other seeds is a cluster of one, and waits only for a join that is under way. Use a timeout:
      * the future stays pending while no seed answers, and after a {@link Cluster#join(java.util.Collection) join} that
      * reached nobody, until the node meets a member. It fails with {@link IllegalStateException} when the node closes.
      */

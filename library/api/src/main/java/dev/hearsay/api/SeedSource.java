@@ -32,4 +32,12 @@ public interface SeedSource {
     default boolean requiresEncryption() {
         return false;
     }
+
+    /**
+     * Returns whether a seed of the last answer may belong to another pool. Its refusal then does not keep this member from
+     * becoming {@linkplain Lifecycle ready}. It runs on the node's own thread, and must neither block nor throw.
+     */
+    default boolean mayBeForeign(String seed) {
+        return requiresEncryption();
+    }
 }

@@ -24,6 +24,7 @@ import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.state.StateStore;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -172,6 +173,12 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         return Release.version();
     }
 
+    @Override
+    public final boolean certificateExpired() {
+        Credentials credentials = resources.settings().credentials;
+        return credentials != null && credentials.expiry().isBefore(Instant.now());
+    }
+
     final @Nullable TcpTransport tcp() {
         return driver.tcp();
     }
@@ -198,7 +205,7 @@ public class NetCluster extends NodeCluster<NodeDriver> {
         Address own = driver.snapshot().self().address();
         if (resources.settings().advertiseHost != null && seeds.contains(own) && !addressVerified.getAndSet(true)) {
             driver.command(() -> driver.rejoin(own, true, outcome -> {
-                if (outcome.error().startsWith(StreamFailure.REJECTED.text()) && !hasCompany()) {
+                if (outcome.failure() == StreamFailure.REJECTED && !hasCompany()) {
                     conditions()
                             .raiseAnew(
                                     ConditionKind.CUT_OFF,

@@ -6,6 +6,7 @@ import dev.hearsay.core.StreamMessage;
 import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.SeedOutcome.Kind;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.wire.StreamCodec;
 import dev.hearsay.wire.StreamDecoder;
@@ -18,6 +19,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.handler.ssl.NotSslRecordException;
 import java.net.ConnectException;
 import java.net.SocketException;
 import java.time.Duration;
@@ -145,6 +147,7 @@ final class StreamClient {
         private boolean begun;
         private boolean asked;
         private boolean sent;
+        private long received;
         /** Whether a held stream is past the time for a reply, so that further input is discarded. */
         private boolean deaf;
 
@@ -229,6 +232,7 @@ final class StreamClient {
             }
             traffic.add(Traffic.Kind.STREAM_BYTES_IN, bytes.readableBytes());
             silence.moved(bytes.readableBytes());
+            received += bytes.readableBytes();
             StreamDecoder reading = decoder;
             if (reading == null) {
                 reading = codec.replyDecoder();
@@ -238,6 +242,7 @@ final class StreamClient {
             try {
                 reply = StreamBytes.feed(reading, bytes);
             } catch (WireException e) {
+                joins.failsAs(join, Mismatch.outcome(e));
                 fail(StreamFailure.MALFORMED, Mismatch.explain(e));
                 return;
             }
@@ -275,6 +280,9 @@ final class StreamClient {
         private void fail(Throwable cause) {
             String detail = Objects.requireNonNullElse(cause.getMessage(), "");
             if (cause instanceof SSLException) {
+                joins.failsAs(
+                        join,
+                        cause instanceof NotSslRecordException ? Kind.REFUSED_TRANSPORT : Kind.REFUSED_CERTIFICATE);
                 fail(StreamFailure.REJECTED, "TLS failed: " + detail);
             } else if (cause instanceof ConnectTimeoutException
                     || (cause instanceof ConnectException && detail.contains("timed out"))) {
@@ -304,6 +312,13 @@ final class StreamClient {
                 // A node in the mixed mode cannot know whether a seed has moved to TCP already.
                 new Outgoing(stream, join, to, request, driver.tcp()).begin();
                 return;
+            }
+            if (failure == StreamFailure.CLOSED && received == TcpTransport.MISMATCH_BYTES) {
+                joins.failsAs(join, Kind.REFUSED_TRANSPORT);
+            } else if (failure == StreamFailure.CLOSED && asked && received == 0 && tcp != null && tcp.tls != null) {
+                // In TLS 1.3 the server judges the certificate after the client's handshake, and a reset can overtake
+                // its alert.
+                joins.failsAs(join, Kind.REFUSED_CERTIFICATE);
             }
             traffic.count(Traffic.Kind.STREAMS_OUT_FAILED);
             StreamFailure told = tcp != null && request instanceof StreamMessage.StreamPing

@@ -3,6 +3,7 @@ package dev.hearsay.net;
 import dev.hearsay.TransportMode;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
+import dev.hearsay.core.StreamMessage;
 import dev.hearsay.core.detector.TcpPeers;
 import dev.hearsay.core.membership.MemberTable;
 import dev.hearsay.net.tls.TlsGate;
@@ -44,6 +45,12 @@ import org.jspecify.annotations.Nullable;
 final class TcpTransport {
     /** Most accepted connections for packets. The one that has been silent longest makes room. */
     static final int MAX_ACCEPTED = 2 * TcpPeers.MAX_OPEN;
+
+    /**
+     * How much of a refusal a peer with another transport gets. That tells a member from a proxy without a backend. A whole
+     * refusal would keep a peer in the mixed mode from trying its other transport.
+     */
+    static final int MISMATCH_BYTES = 5;
 
     /** The first byte of TLS, and of no stream. */
     private static final byte TLS_HANDSHAKE = 22;
@@ -180,6 +187,8 @@ final class TcpTransport {
                                                 : tls != null ? "does not use TLS" : "does not use the transport tcp"),
                                 "give both sides the same transport and TLS settings");
                 in.skipBytes(in.readableBytes());
+                byte[] refusal = node.streams().reply(new StreamMessage.Refusal(""));
+                context.writeAndFlush(Unpooled.wrappedBuffer(refusal, 0, MISMATCH_BYTES));
                 context.close();
                 return;
             }

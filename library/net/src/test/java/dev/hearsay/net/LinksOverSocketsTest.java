@@ -11,7 +11,9 @@ import dev.hearsay.api.Admission;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Conditions;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.message.MemberUnreachableException;
+import dev.hearsay.api.message.MessageConfig;
 import dev.hearsay.api.message.Request;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Config;
@@ -48,6 +50,7 @@ class LinksOverSocketsTest {
         server = nodes.start(both.apply(Nodes.builder("server").config(Config.lan())));
         server.onRequest("echo", Request::payload);
         Nodes.join(client, server);
+        Pool.of(client).joined().join();
     }
 
     @AfterEach
@@ -56,20 +59,26 @@ class LinksOverSocketsTest {
     }
 
     private String refusal() {
+        long before = Nodes.stat(server, "hearsay.requests_in");
         Throwable cause = assertThrows(CompletionException.class, client.request("server", "echo", ONE)::join)
                 .getCause();
-        assertEquals(0, Nodes.stat(server, "hearsay.requests_in"));
+        assertEquals(before, Nodes.stat(server, "hearsay.requests_in"));
         return assertInstanceOf(MemberUnreachableException.class, cause).getMessage();
     }
 
     @Test
     void aLinkNeedsTheLabelAndTheKey() throws Exception {
-        start(builder -> builder.wire(GUARDED));
+        start(builder ->
+                builder.wire(GUARDED).messages(MessageConfig.DEFAULTS.withIdleTimeout(Duration.ofMillis(100))));
+        Await.until(
+                "the arrival's link is closed",
+                () -> Nodes.stat(client, "hearsay.links") + Nodes.stat(server, "hearsay.links") == 0);
+        long opened = Nodes.stat(server, "hearsay.links_opened");
         client.wire(wire -> GUARDED.toBuilder().label("green").build());
         assertTrue(refusal().contains("label"));
         client.wire(wire -> WireConfig.PLAIN.toBuilder().label("blue").build());
         refusal();
-        assertEquals(0, Nodes.stat(server, "hearsay.links_opened"));
+        assertEquals(opened, Nodes.stat(server, "hearsay.links_opened"));
         client.wire(wire -> GUARDED);
         assertArrayEquals(ONE, client.request("server", "echo", ONE).join());
     }
@@ -97,11 +106,12 @@ class LinksOverSocketsTest {
         client = nodes.start(Nodes.builder("client").config(Config.lan()).bind("127.0.1.1", 0));
         Cluster inside = nodes.start(Nodes.builder("inside").config(Config.lan()));
         Nodes.join(inside, server);
+        Pool.of(inside).joined().join();
+        assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
         Nodes.join(client, inside);
         assertTrue(refusal().contains("does not admit this address"));
         assertTrue(Conditions.of(server).current().toString().contains("for requests from 127.0.1.1"));
-        assertEquals(0, Nodes.stat(server, "hearsay.links_opened"));
-        assertArrayEquals(ONE, inside.request("server", "echo", ONE).join());
+        assertEquals(1, Nodes.stat(server, "hearsay.links_opened"), "only the link from inside");
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.hearsay.api.Delegate;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.Keys;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.MemberlistCluster;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.QueryListener;
@@ -138,6 +139,7 @@ class NullArgumentsTest {
         samples.put(RequestType.class, RequestType.of("r", Codec.TEXT, Codec.TEXT));
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
         samples.put(Seeds.class, Seeds.of());
+        samples.put(Lifecycle.class, Lifecycle.of(cluster));
         samples.put(Pool.class, Pool.of(cluster));
         samples.put(QueryRequest.class, QueryRequest.named("q"));
         samples.put(QueryListener.class, QueryListener.SILENT);

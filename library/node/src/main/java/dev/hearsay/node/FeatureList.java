@@ -1,6 +1,7 @@
 package dev.hearsay.node;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.condition.NodeConditions;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
@@ -30,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class FeatureList {
     private FeatureList() {}
 
-    /** Lists the features, and starts none but the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
+    /** Lists the features, and starts none but the life cycle, the conditions, and the leases of a member that names voters. The other parameters are what single features need beyond the context. */
     static Features of(
             FeatureContext node,
             Joins joins,
@@ -51,10 +52,12 @@ final class FeatureList {
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
+        all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));
         all.add(LoopTime.class, LoopTime::new);
         all.add(NodeConditions.class, context -> new NodeConditions(context, version, all::examine))
                 .answers(NodeConditions::answer);
+        all.get(NodeLifecycle.class);
         all.get(NodeConditions.class);
         if (!node.setup().voters().names().isEmpty()) {
             all.get(NodeLeases.class);

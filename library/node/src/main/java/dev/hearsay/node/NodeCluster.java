@@ -19,6 +19,7 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.FallbackExecutor;
 import dev.hearsay.node.callback.ListenerQueue;
@@ -113,10 +114,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
         this.rejected = new RejectedCalls(setup.name(), driver);
         this.callbacks = new Callbacks(following.listeners(given.executor()), following, given.failures(), rejected);
         this.promises = new Promises(setup.name(), driver, following, setup.fallback(), shutdown::refusesCalls);
-        this.lifecycle = new NodeLifecycle(callbacks);
+        this.lifecycle = new NodeLifecycle(
+                driver, callbacks, () -> context.feature(NodeArrival.class).step());
         this.members = new Members(driver);
         this.serf = new SerfLayer(context, listenerDropped);
-        this.joins = new Joins(setup, driver, promises, this::resolve, this::callSeedSource);
+        this.joins = new Joins(setup, driver, promises, lifecycle, this::resolve, this::callSeedSource);
 
         this.features = FeatureList.of(
                 context, joins, this::dial, this::checkRunner, parts.store(), this::stats, this::version);
@@ -174,6 +176,11 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
     /** Returns the release that the node reports to other members. Any thread. */
     protected String version() {
         return "simulated";
+    }
+
+    /** Returns whether the certificate that this node shows to members has expired. Any thread. */
+    public boolean certificateExpired() {
+        return false;
     }
 
     /** Joins through the addresses of former members, if they still belong to this cluster. */
@@ -456,7 +463,7 @@ public abstract class NodeCluster<D extends NodeLoop> extends ClusterFacade {
             }
             tell(news);
             onAllSaid();
-            joins.onChange();
+            joins.onEvents(events);
         }
 
         private void tell(List<ListenerEvent> news) {

@@ -13,9 +13,12 @@ import dev.hearsay.node.state.NodeSharedState;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Answers for {@link Pool} from a node's members, joins and shared state. */
+/** Answers for {@link Pool} from a node's life cycle, members, joins and shared state. */
 final class NodePool implements Pool, Feature {
     private static final long CHECK_NANOS = 20_000_000;
+
+    /** The checks slow down to this, because a member may wait for days. */
+    private static final long MAX_CHECK_NANOS = 1_000_000_000;
 
     private final FeatureContext context;
     private final Joins joins;
@@ -35,7 +38,7 @@ final class NodePool implements Pool, Feature {
     @Override
     public CompletableFuture<Void> joined() {
         CompletableFuture<Void> result = context.promises().make();
-        context.loop().command(() -> completeWhenJoined(result));
+        context.loop().command(() -> completeWhenJoined(result, context.loop().nanoTime()));
         return result;
     }
 
@@ -49,18 +52,21 @@ final class NodePool implements Pool, Feature {
         return joins.awaitsSource();
     }
 
-    private void completeWhenJoined(CompletableFuture<Void> result) {
+    /** The phase is not enough: a lone founder is ready, but has not joined while its seeds are absent. */
+    private void completeWhenJoined(CompletableFuture<Void> result, long since) {
         NodeLoop loop = context.loop();
         if (result.isDone() || loop.stopped()) {
             return;
         }
-        if (!context.joining()
+        if (!context.lifecycle().phase().arriving()
+                && !context.joining()
                 && !joins.expectsOthers()
                 && !loop.conditions().has(ConditionKind.CUT_OFF)
                 && context.feature(NodeSharedState.class).hasCaughtUp()) {
             context.promises().complete(result, null);
         } else {
-            loop.schedule(() -> completeWhenJoined(result), CHECK_NANOS);
+            long pause = Math.min(CHECK_NANOS + (loop.nanoTime() - since) / 256, MAX_CHECK_NANOS);
+            loop.schedule(() -> completeWhenJoined(result, since), pause);
         }
     }
 }

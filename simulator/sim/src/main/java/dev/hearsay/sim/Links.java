@@ -3,6 +3,7 @@ package dev.hearsay.sim;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Prng;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class Links {
     private static final long SECOND_WAY = 0xDAA66D2C7DDF743FL;
 
     private final long seed;
+    private final BitSet wrongKeys = new BitSet();
     private final List<Cut> cuts = new ArrayList<>();
     private final Map<Integer, Degraded> degraded = new HashMap<>();
 
@@ -152,22 +154,35 @@ final class Links {
         return degraded.containsKey(node);
     }
 
+    void wrongKey(int node, boolean wrong) {
+        wrongKeys.set(node, wrong);
+    }
+
+    boolean keysDiffer(int one, int other) {
+        return !wrongKeys.isEmpty() && wrongKeys.get(one) != wrongKeys.get(other);
+    }
+
     void healAll() {
         cuts.clear();
     }
 
-    /** Returns whether a packet of that many bytes does not get there because something is cut. */
+    /** Returns whether a packet of that many bytes does not get there because of a cut or a key. */
     boolean stopsPacket(int from, int to, int bytes) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).stopsPacket(from, to, bytes)) {
                 return true;
             }
         }
-        return false;
+        return keysDiffer(from, to);
+    }
+
+    /** Returns whether a cut or a key keeps a connection from carrying anything useful. */
+    boolean stopsStream(int from, int to, boolean opening) {
+        return keysDiffer(from, to) || cutsStream(from, to, opening);
     }
 
     /** Returns whether a cut blocks a stream's data, or with {@code opening} its connection. */
-    boolean stopsStream(int from, int to, boolean opening) {
+    boolean cutsStream(int from, int to, boolean opening) {
         for (int i = 0; i < cuts.size(); i++) {
             if (cuts.get(i).stopsStream(from, to, opening)) {
                 return true;

@@ -195,7 +195,7 @@ final class Stream {
     }
 
     private long latency(int leg, SimNode from, SimNode to) {
-        return engine.links().stopsStream(from.index(), to.index(), leg == CONNECT)
+        return engine.links().cutsStream(from.index(), to.index(), leg == CONNECT)
                 ? -1
                 : engine.links().streamLatency(from.index(), to.index(), fate, leg);
     }
@@ -260,6 +260,10 @@ final class Stream {
 
         @Override
         void deliver(SimProcess to, long localNow) {
+            if (engine.links().keysDiffer(node.index(), opener().index())) {
+                answer(node, new StreamMessage.Refusal("no installed keys could decrypt the message"), null);
+                return;
+            }
             engine.took(node, request);
             number = to.accept(reply -> reply(engine.carry(node, opener(), reply)));
             if (request.holds()) {

@@ -100,6 +100,11 @@ public final class Timeline {
         return node.localTime(now());
     }
 
+    /** Gives a machine a wrong gossip key, or the right one again. */
+    public void wrongKey(SimNode node, boolean wrong) {
+        engine().links().wrongKey(node.index(), wrong);
+    }
+
     /** Returns whether two machines reach each other in both directions, as far as cuts and blocks go. */
     public boolean connected(SimNode one, SimNode other) {
         Links links = engine().links();

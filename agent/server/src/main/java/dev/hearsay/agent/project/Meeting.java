@@ -6,6 +6,8 @@ import dev.hearsay.agent.project.ProjectFolder.Sibling;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -49,8 +51,6 @@ final class Meeting {
     /** How the seeds have last answered; null until they were asked. */
     private volatile @Nullable JoinResult lastAsked;
 
-    private volatile boolean hasState;
-
     Meeting(Cluster cluster, ProjectFolder folder, List<Sibling> siblings, List<Sibling> copied, List<String> seeds) {
         this.cluster = cluster;
         this.folder = folder;
@@ -58,6 +58,8 @@ final class Meeting {
                 siblings.stream().filter(sibling -> !copied.contains(sibling)).toList();
         this.copied = copied;
         this.seeds = seeds;
+        // An assistant works on beside a seed that refuses it, and gets a warning.
+        Lifecycle.of(cluster).ignoreRefusals();
     }
 
     /** Returns the processes that {@link #await} has given up on. */
@@ -94,12 +96,10 @@ final class Meeting {
         return meet(sibling.name(), sibling.address());
     }
 
-    /** A join begins a comparison, and one that is asked for meanwhile would wait for the next tick. So that ends first. */
     CompletableFuture<Void> meet(String name, String address) {
         return cluster.join(address)
                 .thenApply(JoinResult::orThrow)
-                .thenCompose(joined -> cluster.state().caughtUp())
-                .thenCompose(first -> cluster.state().caughtUp(name));
+                .thenCompose(joined -> cluster.state().caughtUp(name));
     }
 
     /** Returns whether all have succeeded within that time. If not, the time has passed. */
@@ -121,14 +121,14 @@ final class Meeting {
         if (seeds.isEmpty()) {
             return;
         }
-        CompletableFuture<Void> caughtUp = cluster.state().caughtUp().thenRun(() -> hasState = true);
         CompletableFuture<JoinResult> first = new CompletableFuture<>();
         cluster.seeds(new Seeds(seeds, Seeds.WHILE_ALONE, false, result -> {
             lastAsked = result;
             first.complete(result);
         }));
         try {
-            first.thenCompose(result -> result.contacted() > 0 ? caughtUp : completedFuture(null))
+            first.thenCompose(
+                            result -> result.contacted() > 0 ? Pool.of(cluster).joined() : completedFuture(null))
                     .get((siblings.isEmpty() ? SEED_PATIENCE : SHORT_PATIENCE).toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("Starting without the state of the seeds", e);
@@ -154,7 +154,9 @@ final class Meeting {
         if (!unreached.isEmpty()) {
             all.add("Cannot reach " + unreached
                     + ". Tasks, notes and claims from there may be missing. Hearsay keeps trying.");
-        } else if (asked != null && asked.contacted() > 0 && !hasState) {
+        } else if (asked != null
+                && asked.contacted() > 0
+                && Lifecycle.of(cluster).phase().arriving()) {
             all.add("The board is still arriving from " + String.join(", ", seeds) + ". Look again in a moment.");
         }
         return all;

@@ -3,6 +3,7 @@ package dev.hearsay.spring.actuator;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Condition;
 import dev.hearsay.api.Conditions;
+import dev.hearsay.api.Lifecycle;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ record NodeHealth(String status, Map<String, Object> details) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("name", cluster.self().name());
         details.put("conditions", conditions(cluster));
+        addPhase(cluster, details);
         if (cluster.closed().isDone()) {
             return new NodeHealth("DOWN", details);
         }
@@ -23,6 +25,14 @@ record NodeHealth(String status, Map<String, Object> details) {
                         .count());
         details.put("reach", cluster.stats().getOrDefault("hearsay.reach", "unknown"));
         return new NodeHealth("UP", details);
+    }
+
+    private static void addPhase(Cluster cluster, Map<String, Object> details) {
+        try {
+            details.put("phase", Lifecycle.of(cluster).phase().label());
+        } catch (UnsupportedOperationException wrapper) {
+            details.put("phase", "unknown");
+        }
     }
 
     private static List<Map<String, Object>> conditions(Cluster cluster) {

@@ -1,14 +1,13 @@
 package dev.hearsay.spring.join;
 
 import dev.hearsay.api.Cluster;
-import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateListener;
-import dev.hearsay.wire.Capability;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,16 +24,16 @@ public final class FirstJoin {
     /** Gives a seed that refuses once several more chances within the default timeout. */
     private static final Duration RETRY = Duration.ofSeconds(2);
 
-    /** How many members are asked while none with a service is known. Some may be as new as this one. */
-    private static final int MAX_SOURCES = 8;
+    /** How long the member may take to found the pool after the timeout. Alone it needs one turn of its loop. */
+    private static final long FOUNDING_MILLIS = 200;
 
     private final Cluster cluster;
     private final List<String> seeds;
     private final Supplier<List<SeedSource>> findSeedSources;
     private final Duration timeout;
     private final CompletableFuture<Void> waited = new CompletableFuture<>();
-    private volatile List<SeedSource> seedSources = List.of();
-    private volatile boolean complete;
+    private final CompletableFuture<Void> ready = new CompletableFuture<>();
+    private volatile Supplier<String> reason = () -> "the catalog has not arrived yet";
     private volatile long progressNanos;
     private boolean begun;
 
@@ -48,7 +47,7 @@ public final class FirstJoin {
     }
 
     /**
-     * Asks the seeds, unless an earlier call has. Completes when the catalog is here or the timeout has passed, and never
+     * Asks the seeds, unless an earlier call has. Completes when the member is ready or the timeout has passed, and never
      * fails. Cancelling the result has no effect.
      *
      * @throws IllegalArgumentException if a seed is malformed
@@ -60,19 +59,20 @@ public final class FirstJoin {
         return waited.copy();
     }
 
+    /** Completes when the application may take traffic: when the member is ready, or at once with a timeout of zero. */
+    public CompletableFuture<Void> readiness() {
+        return timeout.isZero() ? CompletableFuture.completedFuture(null) : ready.copy();
+    }
+
     /**
      * Call it before answering "none".
      *
-     * @throws IllegalStateException if other members have a catalog that has not arrived, or no seed source has said
-     *     whether there are any
+     * @throws IllegalStateException if the member has not been ready yet
      */
     public void requireCatalog() {
-        if (!complete && awaitsSeedSource()) {
-            throw new IllegalStateException("Hearsay is still looking for members in " + seedSources + ". Try again");
-        }
-        if (!complete && !sources().isEmpty()) {
-            throw new IllegalStateException(
-                    "Hearsay has joined the cluster, but the catalog has not arrived yet. Try again");
+        String why = ready.isDone() ? "" : reason.get();
+        if (!why.isEmpty()) {
+            throw new IllegalStateException("Hearsay is not ready: " + why + ". Try again");
         }
     }
 
@@ -81,12 +81,18 @@ public final class FirstJoin {
             return;
         }
         if (seeds.isEmpty() && found.isEmpty()) {
-            complete = true;
+            ready.complete(null);
             waited.complete(null);
             return;
         }
-        seedSources = found;
-        Seeds search = new Seeds(seeds, RETRY, false, this::onAsked);
+        // Completes when waiting longer for a seed has no use.
+        CompletableFuture<Void> searched = new CompletableFuture<>();
+        follow(searched);
+        Seeds search = new Seeds(seeds, RETRY, false, result -> {
+            if (liveMembers() > 1 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
+                searched.complete(null);
+            }
+        });
         if (found.isEmpty()) {
             cluster.seeds(search);
         } else {
@@ -103,97 +109,74 @@ public final class FirstJoin {
                 progressNanos = System.nanoTime();
             }
         });
-        var unused = waited.thenRun(progress::close);
-        // One established member's catalog is enough. A dead seed may take long to fail.
-        unused = cluster.state().caughtUp().thenRun(this::onCaughtUp);
-        checkPatience();
+        Cluster.Subscription company = cluster.listen(event -> {
+            if (liveMembers() > 1) {
+                searched.complete(null);
+            }
+        });
+        List<?> all = Stream.concat(seeds.stream(), found.stream()).toList();
+        var unused = ready.thenRun(() -> {
+            searched.complete(null);
+            progress.close();
+            company.close();
+            waited.complete(null);
+            log.info(
+                    "Member '{}' is ready. Seeds: {}. Live members: {}",
+                    cluster.self().name(),
+                    all,
+                    liveMembers());
+        });
+        checkPatience(searched, all);
     }
 
-    private void onAsked(JoinResult result) {
-        if (complete) {
+    private void follow(CompletableFuture<Void> searched) {
+        Lifecycle lifecycle;
+        try {
+            lifecycle = Lifecycle.of(cluster);
+        } catch (UnsupportedOperationException wrapper) {
+            // The application's own bean hides the life cycle, so any member's state has to do.
+            var unused = searched.thenCompose(
+                            done -> liveMembers() > 1 ? cluster.state().caughtUp() : searched)
+                    .runAfterEither(waited, () -> ready.complete(null));
             return;
         }
-        List<String> sources = sources();
-        if (!sources.isEmpty()) {
-            var unused = CompletableFuture.allOf(sources.stream()
-                            .map(member -> cluster.state()
-                                    .caughtUp(member)
-                                    .thenRun(this::onCaughtUp)
-                                    .exceptionally(gone -> null))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .thenCompose(all -> cluster.state().caughtUp())
-                    .thenRun(this::finish);
-        } else if (result.contacted() > 0 || result.seeds().stream().allMatch(JoinResult.Seed::self)) {
-            finish();
+        reason = lifecycle::reason;
+        if (timeout.isZero()) {
+            lifecycle.ignoreRefusals();
         }
+        var unused = searched.thenRun(lifecycle.hold()::close);
+        lifecycle.watch(phase -> {
+            if (phase == Lifecycle.Phase.READY) {
+                ready.complete(null);
+            }
+        });
     }
 
-    /** A member that is starting has registered no service yet, and may know of none. */
-    private void onCaughtUp() {
-        String self = cluster.self().name();
-        if (cluster.services().names().stream()
-                .flatMap(name -> cluster.services().instances(name).stream())
-                .anyMatch(instance -> !instance.member().equals(self))) {
-            finish();
-        }
-    }
-
-    private void finish() {
-        complete = true;
-        if (waited.complete(null)) {
-            log.info(
-                    "Member '{}' has joined through {}. Live members: {}",
-                    cluster.self().name(),
-                    allSeeds(),
-                    cluster.members().stream()
-                            .filter(member -> member.status().live())
-                            .count());
-        }
-    }
-
-    private void checkPatience() {
+    private void checkPatience(CompletableFuture<Void> searched, List<?> all) {
         long left = progressNanos + timeout.toNanos() - System.nanoTime();
         if (waited.isDone()) {
             return;
         }
         if (left > 0) {
             CompletableFuture.delayedExecutor(left, TimeUnit.NANOSECONDS, Runnable::run)
-                    .execute(this::checkPatience);
+                    .execute(() -> checkPatience(searched, all));
             return;
         }
         if (!timeout.isZero()) {
             log.warn(
-                    "No catalog from {} within {} ms (hearsay.join-timeout). The application starts and keeps asking",
-                    allSeeds(),
-                    timeout.toMillis());
+                    "No catalog from {} within {} ms (hearsay.join-timeout): {}. The application starts and keeps asking",
+                    all,
+                    timeout.toMillis(),
+                    reason.get());
         }
-        if (sources().isEmpty() && !awaitsSeedSource()) {
-            // Nobody has answered: this member begins the cluster.
-            complete = true;
-        }
-        waited.complete(null);
+        searched.complete(null);
+        var unused =
+                waited.completeOnTimeout(null, Math.min(FOUNDING_MILLIS, timeout.toMillis()), TimeUnit.MILLISECONDS);
     }
 
-    private boolean awaitsSeedSource() {
-        return !seedSources.isEmpty() && Pool.of(cluster).awaitsSeedSource();
-    }
-
-    private List<?> allSeeds() {
-        return Stream.concat(seeds.stream(), seedSources.stream()).toList();
-    }
-
-    /** Returns some live members that share state with this one. */
-    private List<String> sources() {
-        ClusterMember self = cluster.self();
+    private long liveMembers() {
         return cluster.members().stream()
-                .filter(member -> sharesState(self) && sharesState(member))
-                .map(ClusterMember::name)
-                .filter(name -> !name.equals(self.name()))
-                .limit(MAX_SOURCES)
-                .toList();
-    }
-
-    private static boolean sharesState(ClusterMember member) {
-        return member.status().live() && member.capabilities().contains(Capability.STATE);
+                .filter(member -> member.status().live())
+                .count();
     }
 }

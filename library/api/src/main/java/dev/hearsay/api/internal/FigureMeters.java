@@ -35,6 +35,7 @@ public final class FigureMeters {
             "member_time",
             "members_live",
             "members_missing",
+            "phase",
             "query_queue",
             "query_time",
             "reached",

@@ -202,7 +202,8 @@ public final class TlsGate extends ChannelDuplexHandler {
         }
         ended = true;
         // Netty's message quotes the input, which may hold a token.
-        Throwable told = cause instanceof NotSslRecordException ? new SSLException("it does not speak TLS") : cause;
+        Throwable told =
+                cause instanceof NotSslRecordException ? new NotSslRecordException("it does not speak TLS") : cause;
         if (told instanceof SSLException refusal && channel.isActive()) {
             onRefusal.accept(refusal);
         }

@@ -49,6 +49,11 @@ public final class Promises {
                 : failure;
     }
 
+    /** Returns a future with the same result, whose chained functions do not wait for the application's executor. */
+    public static <T> CompletableFuture<T> outcome(CompletableFuture<T> promise) {
+        return promise instanceof NodeFuture<T> answer ? answer.outcome() : promise;
+    }
+
     /** Makes a future that fails if the node is or becomes closed. */
     public <T> CompletableFuture<T> make() {
         return make(() -> {});
@@ -62,8 +67,7 @@ public final class Promises {
         CompletableFuture<T> promise = loop.promise();
         long number = last.incrementAndGet();
         made.put(number, promise);
-        CompletableFuture<T> earliest = promise instanceof NodeFuture<T> answer ? answer.outcome() : promise;
-        var unused = earliest.handle((value, failure) -> {
+        var unused = outcome(promise).handle((value, failure) -> {
             if (failure != null) {
                 onFailure.run();
             }

@@ -6,23 +6,57 @@ import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Lifecycle;
 import dev.hearsay.node.callback.Callbacks;
 import dev.hearsay.node.callback.ListenerQueue;
+import dev.hearsay.node.runtime.NodeLoop;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** The state machine of a member's life. Any thread. */
+/**
+ * The state machine of a member's life. Any thread.
+ *
+ * <pre>
+ *              finds a ready member,            has their
+ *              or only founders                 state
+ *   SEARCHING ----------------------&gt; FETCHING ----------&gt; READY --&gt; DRAINING --&gt; HANDING_OFF --&gt; GONE
+ *     ^  |    &lt;----------------------                      ^  |
+ *     |  |         they are gone                           |  |
+ *     |  +---------- finds nobody, and is not refused -----+  |
+ *     +------------- gets seeds, joins, or is held -----------+
+ * </pre>
+ *
+ * <p>A node begins ready, as a pool of one. A departure can begin in any phase, and is final. The package {@code arrival}
+ * drives the left half, and {@code Departure} the right.
+ */
 public final class NodeLifecycle implements Lifecycle, Feature {
+    /** The reason of a member that searches. */
+    public static final String SEARCHES = "this member is still looking for its cluster";
+
     /** Far more changes than a life has. */
     private static final int MAX_WAITING = 1024;
 
+    private final NodeLoop loop;
     private final Callbacks callbacks;
+    private final Runnable advance;
     private final List<ListenerQueue<Phase>> watchers = new CopyOnWriteArrayList<>();
     private volatile Phase phase = Phase.READY;
+    private String reason = "";
+    private String refused = "";
+    private int holds;
+    private boolean searched;
+    private boolean joined;
+    private boolean heedsRefusals = true;
+    private boolean hasWait;
+    private boolean waiting;
 
-    /** Makes the life cycle of a node whose watchers run on these callbacks. */
-    public NodeLifecycle(Callbacks callbacks) {
+    /** Makes the life cycle of a node. {@code advance} runs on the loop when the arrival has something new to consider. */
+    public NodeLifecycle(NodeLoop loop, Callbacks callbacks, Runnable advance) {
+        this.loop = loop;
         this.callbacks = callbacks;
+        this.advance = advance;
     }
 
     @Override
@@ -33,13 +67,121 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     @Override
     public synchronized Subscription watch(Consumer<? super Phase> listener) {
         ListenerQueue<Phase> queue = new ListenerQueue<>(
-                requireNonNull(listener, "listener is null"), each -> 1, MAX_WAITING, callbacks, new AtomicLong(), () -> {});
+                requireNonNull(listener, "listener is null"),
+                each -> 1,
+                MAX_WAITING,
+                callbacks,
+                new AtomicLong(),
+                () -> {});
         watchers.add(queue);
         queue.offer(phase);
         return () -> {
             watchers.remove(queue);
             queue.close();
         };
+    }
+
+    @Override
+    public synchronized String reason() {
+        return reason;
+    }
+
+    /** Returns what the pool refuses of this member, such as "key"; empty if no refusal holds it back. */
+    public synchronized String refused() {
+        return refused;
+    }
+
+    @Override
+    public synchronized boolean founded() {
+        return !joined && !phase.arriving();
+    }
+
+    @Override
+    public void addFigures(Map<String, Object> figures) {
+        figures.put("hearsay.phase", (long) phase.ordinal());
+    }
+
+    // ---- what delays founding
+
+    @Override
+    public synchronized Subscription hold() {
+        holds++;
+        searched = true;
+        if (phase == Phase.READY) {
+            enter(Phase.SEARCHING, SEARCHES, "");
+        }
+        loop.command(advance);
+        AtomicBoolean closed = new AtomicBoolean();
+        // On the loop, so that seeds which were given just before count.
+        return () -> loop.command(() -> change(() -> holds -= closed.getAndSet(true) ? 0 : 1));
+    }
+
+    @Override
+    public synchronized void ignoreRefusals() {
+        heedsRefusals = false;
+        loop.command(advance);
+    }
+
+    /** Keeps the member from founding a pool for this long. Unlike a {@link #hold}, it does not delay those that join it. */
+    public synchronized void waitForPool(Duration wait) {
+        hasWait = true;
+        waiting = true;
+        loop.command(() -> loop.schedule(() -> change(() -> waiting = false), wait.toNanos()));
+    }
+
+    private void change(Runnable change) {
+        synchronized (this) {
+            change.run();
+        }
+        advance();
+    }
+
+    /** On the loop: has the arrival decide anew. */
+    public void advance() {
+        advance.run();
+    }
+
+    public synchronized boolean hasSearched() {
+        return searched;
+    }
+
+    public synchronized boolean isHeld() {
+        return holds > 0;
+    }
+
+    public synchronized boolean heedsRefusals() {
+        return heedsRefusals;
+    }
+
+    public synchronized boolean hasWait() {
+        return hasWait;
+    }
+
+    public synchronized boolean isWaiting() {
+        return waiting;
+    }
+
+    // ---- transitions
+
+    /** Moves an arriving member to a phase, with its {@link #reason} and what is {@link #refused}. */
+    public synchronized void arrive(Phase next, String why, String subject) {
+        if (phase.arriving()) {
+            enter(next, why, subject);
+        }
+    }
+
+    /** Makes an arriving member ready, because it has caught up with a ready one. */
+    public synchronized void join() {
+        joined = true;
+        arrive(Phase.READY, "", "");
+    }
+
+    /** Makes an arriving member ready as a founder. Returns false, and changes nothing, if it is held. */
+    public synchronized boolean found() {
+        if (holds == 0) {
+            arrive(Phase.READY, "", "");
+        }
+        return holds == 0;
     }
 
     /** Goes on to a phase of the departure. Returns false, and changes nothing, if the member has come that far. */
@@ -50,8 +192,16 @@ public final class NodeLifecycle implements Lifecycle, Feature {
         if (next.compareTo(phase) <= 0) {
             return false;
         }
-        phase = next;
-        watchers.forEach(watcher -> watcher.offer(next));
+        enter(next, next == Phase.GONE ? "this member has left or stopped" : "this member is leaving", "");
         return true;
+    }
+
+    private void enter(Phase next, String why, String subject) {
+        reason = why;
+        refused = subject;
+        if (next != phase) {
+            phase = next;
+            watchers.forEach(watcher -> watcher.offer(next));
+        }
     }
 }

@@ -4,14 +4,16 @@ import dev.hearsay.api.JoinResult;
 import dev.hearsay.core.Address;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Mismatch;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
+import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.node.runtime.SeedOutcome.Kind;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,9 +28,6 @@ import org.jspecify.annotations.Nullable;
  * result for each. On the loop.
  */
 final class JoinRun {
-    /** Stands for an address that needed no attempt. */
-    private static final JoinResult.Seed NEEDLESS = new JoinResult.Seed("", "", false, 0, "");
-
     /** The least time for a look-up. A guess: DNS servers may be much slower than members. */
     private static final Duration MIN_LOOK_UP = Duration.ofSeconds(5);
 
@@ -44,10 +43,10 @@ final class JoinRun {
     private final long lookUpNanos;
     private final int few;
     private final Predicate<Address> needless;
-    private final Consumer<JoinResult> onDone;
+    private final Consumer<List<SeedOutcome>> onDone;
 
     /** Per seed, the results of its addresses in the order of the answer; null while a result is missing. */
-    private final List<List<JoinResult.@Nullable Seed>> results = new ArrayList<>();
+    private final List<List<@Nullable SeedOutcome>> results = new ArrayList<>();
 
     private final List<Boolean> lookedUp = new ArrayList<>();
     private final Set<Long> attempts = new HashSet<>();
@@ -68,7 +67,7 @@ final class JoinRun {
      * @param replay whether to hear user events that the seeds remember
      * @param onDone gets the result, unless the run is abandoned before
      */
-    JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<JoinResult> onDone) {
+    JoinRun(NodeLoop loop, NodeSetup setup, List<Seed> seeds, boolean replay, Consumer<List<SeedOutcome>> onDone) {
         this(loop, setup, seeds, replay, onDone, Integer.MAX_VALUE, address -> false);
     }
 
@@ -77,14 +76,14 @@ final class JoinRun {
      *
      * @param few how many addresses are tried at first, and how many more after each {@link #PATIENCE}. The first that
      *     answers brings news of most others
-     * @param needless which addresses to skip when their turn comes. They get no result
+     * @param needless which addresses to skip when their turn comes
      */
     JoinRun(
             NodeLoop loop,
             NodeSetup setup,
             List<Seed> seeds,
             boolean replay,
-            Consumer<JoinResult> onDone,
+            Consumer<List<SeedOutcome>> onDone,
             int few,
             Predicate<Address> needless) {
         this.loop = loop;
@@ -135,7 +134,7 @@ final class JoinRun {
             return;
         }
         lookedUp.set(index, true);
-        List<JoinResult.@Nullable Seed> slots = results.get(index);
+        List<@Nullable SeedOutcome> slots = results.get(index);
         if (addresses == null) {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             String error = cause instanceof Seed.Unresolved ? cause.getMessage() : null;
@@ -173,9 +172,14 @@ final class JoinRun {
     private void attempt(int index, int slot, Address address) {
         String text = seeds.get(index).text();
         if (needless.test(address)) {
-            results.get(index).set(slot, NEEDLESS);
+            results.get(index)
+                    .set(
+                            slot,
+                            new SeedOutcome(
+                                    new JoinResult.Seed(text, address.toString(), true, 0, ""), Kind.JOINED, false));
         } else if (address.equals(loop.snapshot().self().address())) {
-            results.get(index).set(slot, JoinResult.Seed.self(text, address.toString()));
+            results.get(index)
+                    .set(slot, new SeedOutcome(JoinResult.Seed.self(text, address.toString()), Kind.SELF, true));
         } else {
             join(address, ownClusterOnly, outcome -> answered(index, slot, address, outcome));
         }
@@ -214,20 +218,19 @@ final class JoinRun {
     private void settle(int index, int slot, Address address, PendingJoins.Outcome outcome) {
         String text = seeds.get(index).text();
         boolean joined = outcome.error().isEmpty();
-        if (Mismatch.blamesKeys(outcome.error()) && loop.snapshot().live() <= 1) {
+        if (outcome.kind() == Kind.REFUSED_KEY && loop.snapshot().live() <= 1) {
             loop.conditions()
                     .observe(
                             ConditionKind.KEY_REFUSED,
                             "cannot join " + address + ": " + outcome.error(),
-                            "restart this node with the cluster's present key");
+                            "restart this node with the cluster's present key. If the other side is another application, give each its own label");
         }
-        results.get(index)
-                .set(
-                        slot,
-                        outcome.self()
-                                ? JoinResult.Seed.self(text, address.toString())
-                                : new JoinResult.Seed(
-                                        text, address.toString(), joined, outcome.members(), outcome.error()));
+        JoinResult.Seed result = outcome.self()
+                ? JoinResult.Seed.self(text, address.toString())
+                : new JoinResult.Seed(text, address.toString(), joined, outcome.members(), outcome.error());
+        // Another datacenter may have taken over a former member's address.
+        boolean foreign = ownClusterOnly && outcome.kind() == Kind.REFUSED_POLICY;
+        results.get(index).set(slot, new SeedOutcome(result, foreign ? Kind.ABSENT : outcome.kind(), true));
         next();
     }
 
@@ -247,15 +250,12 @@ final class JoinRun {
             return;
         }
         end();
-        List<JoinResult.Seed> all = new ArrayList<>();
-        for (List<JoinResult.@Nullable Seed> slots : results) {
-            for (JoinResult.@Nullable Seed result : slots) {
-                if (result != null && !result.equals(NEEDLESS)) {
-                    all.add(result);
-                }
-            }
-        }
-        onDone.accept(new JoinResult(List.copyOf(all)));
+        onDone.accept(outcomes());
+    }
+
+    /** Returns the outcomes so far. */
+    List<SeedOutcome> outcomes() {
+        return results.stream().flatMap(List::stream).filter(Objects::nonNull).toList();
     }
 
     private void end() {
@@ -265,7 +265,7 @@ final class JoinRun {
         }
     }
 
-    private JoinResult.Seed failed(int index, String error) {
-        return new JoinResult.Seed(seeds.get(index).text(), "", false, 0, error);
+    private SeedOutcome failed(int index, String error) {
+        return SeedOutcome.unresolved(seeds.get(index).text(), error);
     }
 }

@@ -2,34 +2,52 @@ package dev.hearsay.node.join;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.JoinResult;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
+import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedOutcome;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A node's joins: single ones ({@link JoinRun}), and the standing search ({@link RetryJoin}). Any thread. */
 public final class Joins {
+    /** How long a refusal of a single join counts. Nothing repeats that join, so nothing else would end it. */
+    private static final long REFUSAL_NANOS = TimeUnit.MINUTES.toNanos(3);
+
     private final NodeSetup setup;
     private final NodeLoop loop;
     private final Promises promises;
     private final Function<Seed, CompletableFuture<List<Address>>> resolver;
+    private final NodeLifecycle lifecycle;
     private final RetryJoin search;
     private final SeedSources sources;
     private final Queue<CompletableFuture<JoinResult>> single = new ConcurrentLinkedQueue<>();
 
     /** On the loop: how many single joins have begun, and reached nobody, since the node last had company. */
     private int fruitless;
+
+    /** On the loop: the recent outcomes of single joins during the arrival, by address. */
+    private final Map<String, Recent> recent = new TreeMap<>();
+
+    private record Recent(SeedOutcome outcome, long at) {}
+
+    private volatile boolean hadCompany;
 
     /** Sources that have been given, and have not reached the loop yet. */
     private final AtomicInteger sourcesOnTheirWay = new AtomicInteger();
@@ -39,14 +57,16 @@ public final class Joins {
             NodeSetup setup,
             NodeLoop loop,
             Promises promises,
+            NodeLifecycle lifecycle,
             Function<Seed, CompletableFuture<List<Address>>> resolver,
             SourceRunner runner) {
         this.setup = setup;
         this.loop = loop;
         this.promises = promises;
+        this.lifecycle = lifecycle;
         this.resolver = resolver;
         this.sources = new SeedSources(loop, runner, setup.port());
-        this.search = new RetryJoin(setup, loop, resolver, promises::run, sources);
+        this.search = new RetryJoin(setup, loop, resolver, promises::run, sources, lifecycle);
     }
 
     /** See {@link dev.hearsay.api.Cluster#join(Collection, boolean)}. */
@@ -59,13 +79,23 @@ public final class Joins {
         return join(addresses, true, true);
     }
 
+    @SuppressWarnings("CollectionUndefinedEquality") // Each join is one future.
     private CompletableFuture<JoinResult> join(Collection<String> seeds, boolean replay, boolean former) {
         requireNonNull(seeds, "seeds is null").forEach(seed -> requireNonNull(seed, "one of the seeds is null"));
         List<Seed> parsed = Seed.parse(seeds, setup.port());
         CompletableFuture<JoinResult> result = promises.make();
-        JoinRun run = new JoinRun(loop, setup, parsed, replay, done -> {
+        JoinRun run = new JoinRun(loop, setup, parsed, replay, outcomes -> {
+            JoinResult done = SeedOutcome.toResult(outcomes);
+            if (lifecycle.phase().arriving()) {
+                outcomes.forEach(each -> recent.put(each.result().address(), new Recent(each, loop.nanoTime())));
+            }
             if (!former && fruitless > 0 && done.seeds().stream().allMatch(JoinResult.Seed::self)) {
                 fruitless--;
+            }
+            if (!former) {
+                // A rejoin is followed by the next one, so its end decides nothing.
+                single.remove(result);
+                lifecycle.advance();
             }
             promises.complete(result, done);
         });
@@ -79,7 +109,7 @@ public final class Joins {
         });
         single.removeIf(CompletableFuture::isDone);
         single.add(result);
-        loop.command(() -> {
+        begin(!former || !lifecycle.hasSearched(), () -> {
             if (!former && loop.snapshot().live() <= 1) {
                 fruitless++;
             }
@@ -100,10 +130,31 @@ public final class Joins {
         }
         Runnable begin = search.begin(requireNonNull(seeds, "seeds is null"), copy);
         sourcesOnTheirWay.addAndGet(copy.size());
-        loop.command(() -> {
+        begin(!seeds.addresses().isEmpty() || !copy.isEmpty(), () -> {
             begin.run();
             sourcesOnTheirWay.addAndGet(-copy.size());
         });
+    }
+
+    /** Starts a join on the loop. The first one makes the member search, and so does each until it has met another. */
+    private void begin(boolean expectsOthers, Runnable start) {
+        boolean searches = expectsOthers && !setup.bare() && (!hadCompany || !lifecycle.hasSearched());
+        Subscription hold = searches ? lifecycle.hold() : () -> {};
+        loop.command(start);
+        hold.close();
+    }
+
+    /** On the loop: returns what the seeds of the search and of recent single joins have answered. */
+    public List<SeedOutcome> outcomes() {
+        recent.values().removeIf(each -> loop.nanoTime() - each.at() > REFUSAL_NANOS);
+        return Stream.concat(
+                        search.outcomes().stream(), recent.values().stream().map(Recent::outcome))
+                .toList();
+    }
+
+    /** Returns whether the search has yet to hear from all its seeds and sources. */
+    public boolean inFirstRound() {
+        return search.inFirstRound();
     }
 
     /** See {@link dev.hearsay.api.Pool#awaitsSeedSource}. */
@@ -138,9 +189,15 @@ public final class Joins {
     }
 
     /** On the loop: the members may have changed. */
-    public void onChange() {
-        if (fruitless > 0 && loop.snapshot().live() > 1) {
+    public void onEvents(List<Event> events) {
+        if (loop.snapshot().live() > 1) {
             fruitless = 0;
+            hadCompany = true;
+        }
+        for (Event event : events) {
+            if (event instanceof Event.MemberLeft || event instanceof Event.MemberFailed) {
+                search.onDeparted(((Event.MemberEvent) event).member().address());
+            }
         }
         search.onChange();
     }

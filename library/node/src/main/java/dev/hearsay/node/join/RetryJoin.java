@@ -5,12 +5,13 @@ import dev.hearsay.api.SeedSource;
 import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Prng;
-import dev.hearsay.core.StreamFailure;
 import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.feature.NodeLifecycle;
 import dev.hearsay.node.feature.NodeSetup;
 import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.SeedOutcome;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -55,9 +56,12 @@ final class RetryJoin {
     private final Consumer<Runnable> executor;
     private final Prng random;
     private final SeedSources sources;
+    private final NodeLifecycle lifecycle;
+    private final DepartedSeeds departed;
 
     private Seeds seeds = Seeds.of();
     private List<Seed> parsed = List.of();
+    private List<SeedOutcome> lastRound = List.of();
     private @Nullable SeedRound round;
     private @Nullable Runnable pause;
     private long pauseEnds;
@@ -83,7 +87,9 @@ final class RetryJoin {
             NodeLoop loop,
             Function<Seed, CompletableFuture<List<Address>>> resolver,
             Consumer<Runnable> executor,
-            SeedSources sources) {
+            SeedSources sources,
+            NodeLifecycle lifecycle) {
+        this.lifecycle = lifecycle;
         this.sources = sources;
         this.setup = setup;
         this.name = setup.name();
@@ -91,6 +97,7 @@ final class RetryJoin {
         this.resolver = resolver;
         this.executor = executor;
         this.random = new Prng(Prng.mix(name.hashCode()));
+        this.departed = new DepartedSeeds(loop, new Prng(Prng.mix(~name.hashCode())), this::retry);
     }
 
     /**
@@ -106,6 +113,7 @@ final class RetryJoin {
             }
             seeds = wanted;
             parsed = understood;
+            lastRound = List.of();
             var unused = sources.replace(wantedSources);
             firstRound = hasSeeds();
             if (!firstRound && cutOff) {
@@ -125,6 +133,24 @@ final class RetryJoin {
     /** Returns whether the seeds are being asked for the first time, or a lone node awaits a source's first answer; any thread. */
     boolean inFirstRound() {
         return firstRound;
+    }
+
+    /** Returns the outcomes of the last round, or the successes of the first one so far. */
+    List<SeedOutcome> outcomes() {
+        return lastRound.isEmpty() && round != null ? round.joined() : lastRound;
+    }
+
+    /** The member at this address has left or failed. */
+    void onDeparted(Address address) {
+        if (!parsed.isEmpty()) {
+            departed.onDeparted(address, outcomes());
+        }
+    }
+
+    private void retry(String seed, Consumer<List<SeedOutcome>> onDone) {
+        if (!loop.stopped()) {
+            startJoin(parsed.stream().filter(each -> each.text().equals(seed)).toList(), onDone);
+        }
     }
 
     /** Shortens the pause if the node has just lost all other members, or a majority of the voters. */
@@ -170,7 +196,7 @@ final class RetryJoin {
         }
     }
 
-    private JoinRun startJoin(List<Seed> through, Consumer<JoinResult> onDone) {
+    private JoinRun startJoin(List<Seed> through, Consumer<List<SeedOutcome>> onDone) {
         // A source may answer after the node has left.
         JoinRun run = new JoinRun(loop, setup, gone() ? List.of() : through, seeds.replay(), onDone, FEW, this::isLive);
         run.start(resolver);
@@ -188,7 +214,9 @@ final class RetryJoin {
         }
     }
 
-    private void asked(JoinResult result, int before) {
+    private void asked(List<SeedOutcome> outcomes, int before) {
+        JoinResult result = SeedOutcome.toResult(outcomes);
+        lastRound = outcomes;
         int unanswered = round == null ? 0 : round.unanswered();
         round = null;
         if (loop.stopped()) {
@@ -198,6 +226,7 @@ final class RetryJoin {
         tell(result, before, unanswered);
         firstRound &= unanswered > 0 && alone();
         reached |= result.contacted() > 0 || !alone();
+        lifecycle.advance();
         pause(pauseAfter(result));
         Consumer<? super JoinResult> listener = seeds.onAsked();
         executor.accept(() -> listener.accept(result));
@@ -209,7 +238,7 @@ final class RetryJoin {
             // Newcomers find it in its sources, so a cluster of one need not keep them busy.
             return Seeds.IN_COMPANY;
         }
-        Duration usual = alone() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
+        Duration usual = alone() || !lifecycle.refused().isEmpty() ? Seeds.WHILE_ALONE : Seeds.IN_COMPANY;
         return !reached ? seeds.retry() : setup.voters().lackMajority(loop) ? WITHOUT_MAJORITY : usual;
     }
 
@@ -244,8 +273,7 @@ final class RetryJoin {
                 : "check the seed source, the network, and the addresses that members advertise. It keeps trying";
         // A failing source has had its own warning.
         boolean warned = result.seeds().size() == unanswered;
-        boolean refused =
-                result.seeds().stream().anyMatch(seed -> seed.error().startsWith(StreamFailure.DENIED.text()));
+        boolean refused = lastRound.stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.REFUSED_POLICY);
         if (refused || (!warned && loop.nanoTime() - aloneSince >= QUIET.toNanos())) {
             loop.conditions().raise(ConditionKind.CUT_OFF, detail, remedy);
         } else {

@@ -1,6 +1,6 @@
 package dev.hearsay.node.join;
 
-import dev.hearsay.api.JoinResult;
+import dev.hearsay.node.runtime.SeedOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,22 +11,24 @@ import java.util.function.Consumer;
  * delays no other. A source that has never answered appears in the result as a seed that failed. On the loop.
  */
 final class SeedRound {
-    private final BiFunction<List<Seed>, Consumer<JoinResult>, JoinRun> startJoin;
-    private final Consumer<JoinResult> onDone;
+    private final BiFunction<List<Seed>, Consumer<List<SeedOutcome>>, JoinRun> startJoin;
+    private final Consumer<List<SeedOutcome>> onDone;
     private final List<JoinRun> joins = new ArrayList<>();
-    private final List<JoinResult.Seed> results = new ArrayList<>();
+    private final List<SeedOutcome> results = new ArrayList<>();
     private int pending;
     private boolean abandoned;
     private int unanswered;
 
-    SeedRound(BiFunction<List<Seed>, Consumer<JoinResult>, JoinRun> startJoin, Consumer<JoinResult> onDone) {
+    SeedRound(
+            BiFunction<List<Seed>, Consumer<List<SeedOutcome>>, JoinRun> startJoin,
+            Consumer<List<SeedOutcome>> onDone) {
         this.startJoin = startJoin;
         this.onDone = onDone;
     }
 
     void start(List<Seed> fixed, List<SourceCaller> sources) {
         pending = 1 + sources.size();
-        join(fixed);
+        joins.add(startJoin.apply(fixed, this::collect));
         for (SourceCaller source : sources) {
             var unused = source.refresh().thenRun(() -> onAnswer(source));
         }
@@ -49,20 +51,34 @@ final class SeedRound {
         List<Seed> answer = source.answer();
         if (answer == null) {
             unanswered++;
-            collect(List.of(new JoinResult.Seed(source.name(), "", false, 0, source.failure())));
+            collect(List.of(SeedOutcome.unresolved(source.name(), source.failure())));
         } else {
-            join(answer);
+            joins.add(startJoin.apply(answer, outcomes -> onTried(source, outcomes)));
         }
     }
 
-    private void join(List<Seed> seeds) {
-        joins.add(startJoin.apply(seeds, result -> collect(result.seeds())));
+    /** A refusal by another pool's member says nothing about this node's pool. */
+    private void onTried(SourceCaller source, List<SeedOutcome> outcomes) {
+        collect(outcomes.stream()
+                .map(each -> each.kind().refused()
+                                && source.source().mayBeForeign(each.result().seed())
+                        ? each.withKind(SeedOutcome.Kind.ABSENT)
+                        : each)
+                .toList());
     }
 
-    private void collect(List<JoinResult.Seed> part) {
+    /** Returns the seeds that have let this node in so far. */
+    List<SeedOutcome> joined() {
+        return joins.stream()
+                .flatMap(join -> join.outcomes().stream())
+                .filter(each -> each.kind() == SeedOutcome.Kind.JOINED)
+                .toList();
+    }
+
+    private void collect(List<SeedOutcome> part) {
         results.addAll(part);
         if (--pending == 0) {
-            onDone.accept(new JoinResult(List.copyOf(results)));
+            onDone.accept(List.copyOf(results));
         }
     }
 }

@@ -70,7 +70,7 @@ final class Claimant {
         /** Returns a member's process, which a restart changes even if nobody has seen it fail. */
         ProcessId process(String member);
 
-        /** Returns whether a join is under way. */
+        /** Returns whether this member may not have met its pool yet. */
         boolean joining();
     }
 
@@ -187,7 +187,7 @@ final class Claimant {
             fail(request, "this member has left the cluster", now, out);
         } else if (members.size() > MAX_MEMBERS) {
             fail(request, "claims work among at most " + MAX_MEMBERS + " live members: use a lease", now, out);
-        } else if (members.size() == 1 && roster.joining()) {
+        } else if (roster.joining()) {
             pause(request, now, out);
         } else {
             request.attempt = random.nextLong();

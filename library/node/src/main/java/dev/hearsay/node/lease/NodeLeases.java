@@ -16,6 +16,7 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.membership.ProcessId;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
@@ -564,7 +565,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
         @Override
         public boolean joining() {
-            return context.joining();
+            return context.feature(NodeArrival.class).isApart();
         }
 
         @Override

@@ -61,11 +61,11 @@ public final class NodePartitions implements Partitions.Lifecycle, HandsOver {
     /** Registers what every member does for the handovers of others, even if it has no partitions. Any thread. */
     public static void assist(FeatureContext context, Requests requests) {
         requests.register(Routes.RELAY, request -> Routes.relay(context, request.payload()));
-        requests.register(Arrival.STATUS, request -> {
-            NodePartitions own = context.started(NodePartitions.class);
-            boolean joining = context.joining() || (own != null && own.arrival.held());
-            return CompletableFuture.completedFuture(Arrival.status(context.members(), joining));
-        });
+    }
+
+    /** Returns whether the application keeps this node from acquiring partitions. Any thread. */
+    public boolean isHeld() {
+        return arrival.held();
     }
 
     /** Returns the tag that takes a member out of the maps with this name. */

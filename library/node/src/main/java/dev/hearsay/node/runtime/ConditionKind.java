@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum ConditionKind {
     BROKEN,
     KEY_REFUSED,
+    JOIN_REFUSED,
     CUT_OFF,
     ADDRESS_LOST,
     UNREACHABLE,

@@ -5,7 +5,6 @@ import dev.hearsay.wire.WireException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.Locale;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,9 +28,12 @@ public final class Mismatch {
         this.conditions = conditions;
     }
 
-    /** Returns whether the explanation of a failed join blames the keys. */
-    public static boolean blamesKeys(String error) {
-        return Stream.of(KEYS_DIFFER, ONLY_THEY_ENCRYPT, ONLY_WE_ENCRYPT).anyMatch(error::contains);
+    /** Returns what an unreadable reply says about a seed. */
+    public static SeedOutcome.Kind outcome(WireException e) {
+        return switch (e.reason()) {
+            case NOT_DECRYPTED, ENCRYPTED, NOT_ENCRYPTED -> SeedOutcome.Kind.REFUSED_KEY;
+            default -> SeedOutcome.Kind.ABSENT;
+        };
     }
 
     /** Returns what is wrong with a reply, and what to do about it. */

@@ -27,16 +27,22 @@ public final class PendingJoins {
      *
      * @param members the live members known then; 0 if it failed
      * @param error what went wrong, for people; empty if nothing did
-     * @param self whether this node itself answered
+     * @param failure why the stream failed; null if it did not
      * @param holder the member that has this node's name according to the seed; null if there is none
      */
     public record Outcome(
             int members,
             String error,
-            boolean self,
+            SeedOutcome.Kind kind,
+            @Nullable StreamFailure failure,
             @Nullable Holder holder) {
         public static Outcome failed(String error) {
-            return new Outcome(0, error, false, null);
+            return new Outcome(0, error, SeedOutcome.Kind.ABSENT, null, null);
+        }
+
+        /** Returns whether this node itself answered. */
+        public boolean self() {
+            return kind == SeedOutcome.Kind.SELF;
         }
     }
 
@@ -51,6 +57,7 @@ public final class PendingJoins {
         private final Consumer<Outcome> onDone;
         private @Nullable Holder holder;
         private boolean self;
+        private SeedOutcome.Kind ifFailed = SeedOutcome.Kind.ABSENT;
 
         Waiting(Consumer<Outcome> onDone) {
             this.onDone = onDone;
@@ -73,6 +80,14 @@ public final class PendingJoins {
         Waiting waiting = open.get(join);
         if (waiting != null) {
             waiting.self = true;
+        }
+    }
+
+    /** Notes what the driver knows about a join that is about to fail. */
+    public void failsAs(long join, SeedOutcome.Kind kind) {
+        Waiting waiting = open.get(join);
+        if (waiting != null) {
+            waiting.ifFailed = kind;
         }
     }
 
@@ -100,12 +115,20 @@ public final class PendingJoins {
         if (event instanceof Event.SeedJoined joined) {
             Waiting waiting = open.remove(joined.join());
             if (waiting != null) {
-                waiting.onDone.accept(new Outcome(joined.members(), "", waiting.self, waiting.holder));
+                waiting.onDone.accept(new Outcome(
+                        joined.members(),
+                        "",
+                        waiting.self ? SeedOutcome.Kind.SELF : SeedOutcome.Kind.JOINED,
+                        null,
+                        waiting.holder));
             }
         } else if (event instanceof Event.SeedFailed failed) {
             Waiting waiting = open.remove(failed.join());
             if (waiting != null) {
-                waiting.onDone.accept(Outcome.failed(explain(failed.failure(), failed.detail())));
+                SeedOutcome.Kind kind =
+                        failed.failure() == StreamFailure.DENIED ? SeedOutcome.Kind.REFUSED_POLICY : waiting.ifFailed;
+                waiting.onDone.accept(
+                        new Outcome(0, explain(failed.failure(), failed.detail()), kind, failed.failure(), null));
             }
         }
     }

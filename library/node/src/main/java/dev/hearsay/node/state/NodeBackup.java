@@ -10,6 +10,7 @@ import dev.hearsay.core.state.SharedState;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateOverrun;
 import dev.hearsay.core.state.Write;
+import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.Promises;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.file.AtomicFile;
@@ -114,7 +115,7 @@ final class NodeBackup implements StateBackup, StateImport.Target {
     }
 
     private boolean isCutOff() {
-        return (context.joining() && context.loop().snapshot().live() <= 1)
+        return context.feature(NodeArrival.class).isApart()
                 || context.loop().conditions().has(ConditionKind.CUT_OFF);
     }
 

@@ -113,6 +113,11 @@ public final class NodeSharedState implements State, Feature {
     private final DelayHistogram delays = new DelayHistogram();
     private final CompletableFuture<Void> firstSync = new CompletableFuture<>();
 
+    /** When the last chunk of a fetch arrived; null before the first. */
+    private @Nullable Long progressAt;
+
+    private volatile boolean inFirstFetch;
+
     /**
      * Makes an empty state. {@link #begin} starts it.
      *
@@ -194,11 +199,13 @@ public final class NodeSharedState implements State, Feature {
             }
             return true;
         } else if (event instanceof Event.StateProgress progress) {
+            onProgress(progress.complete());
             said.add(new StateDelivery.Progress(progress.entries(), progress.total(), progress.complete()));
             return true;
         }
         if (event instanceof Event.StateSynced synced) {
             firstSync.complete(null);
+            inFirstFetch = false;
             if (store != null) {
                 store.synced(synced.stamp());
             }
@@ -222,6 +229,28 @@ public final class NodeSharedState implements State, Feature {
             return true;
         }
         return stateLog.on(event, context.loop().nanoTime());
+    }
+
+    /** A founder that turns out to lack much of the state is not ready until it has it. */
+    private void onProgress(boolean complete) {
+        boolean first = progressAt == null && !firstSync.isDone();
+        progressAt = context.loop().nanoTime();
+        inFirstFetch = !complete && (first || inFirstFetch);
+        if (first && !complete && context.lifecycle().founded()) {
+            context.lifecycle().ignoreRefusals();
+            context.lifecycle().hold().close();
+        }
+    }
+
+    /** Returns whether no fetch is under way, and no chunk has arrived for so long. */
+    public boolean isFetchIdleFor(long nanos) {
+        return !core.vitals().fetching()
+                && (progressAt == null || context.loop().nanoTime() - progressAt >= nanos);
+    }
+
+    /** Returns whether the node has some chunks of its first state, and lacks others. Any thread. */
+    public boolean isInFirstFetch() {
+        return inFirstFetch;
     }
 
     private void onCompared(Event.StateCompared compared) {

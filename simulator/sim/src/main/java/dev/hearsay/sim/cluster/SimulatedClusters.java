@@ -326,6 +326,12 @@ public final class SimulatedClusters {
         return note(node, "seed sources late by " + delay);
     }
 
+    /** Gives a machine a wrong gossip key, or the right one again. Machines with the wrong key admit only each other. */
+    public SimulatedClusters wrongKey(int node, boolean wrong) {
+        timeline.wrongKey(simulation.node(node), wrong);
+        return note(node, wrong ? "wrong key" : "right key");
+    }
+
     private SimulatedClusters note(int node, String what) {
         timeline.note(simulation.node(node), what);
         return this;

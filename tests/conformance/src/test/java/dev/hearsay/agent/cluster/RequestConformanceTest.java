@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.agent.cluster.ClusterConformanceTest.Kind;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.message.HandlerFailedException;
 import dev.hearsay.api.message.MemberUnreachableException;
 import dev.hearsay.api.message.MessageConfig;
@@ -48,6 +49,7 @@ class RequestConformanceTest {
     private Ground ground;
     private Cluster client;
     private Cluster server;
+    private long arrivalRequests;
 
     private void start(Kind kind, MessageConfig limits) throws Exception {
         MessageConfig patient = limits.withTimeout(Duration.ofMinutes(1));
@@ -63,6 +65,8 @@ class RequestConformanceTest {
         });
         InetSocketAddress seed = server.self().address();
         ground.await(client.join(seed.getHostString() + ":" + seed.getPort())).orThrow();
+        ground.await(Pool.of(client).joined());
+        arrivalRequests = stat(server, "requests_in");
     }
 
     @AfterEach
@@ -103,7 +107,7 @@ class RequestConformanceTest {
         client.onRequest("who", request -> request.from().getBytes(UTF_8));
         assertEquals("n1", new String(ground.await(server.request("n0", "who", ONE)), UTF_8));
         assertEquals(1, stat(client, "links_opened"));
-        assertEquals(7, stat(server, "requests_in"));
+        assertEquals(arrivalRequests + 7, stat(server, "requests_in"));
         assertEquals(0, stat(server, "link_bytes_queued") + stat(server, "link_bytes_partial"));
         assertArrayEquals(ONE, ground.await(server.request("n1", "echo", ONE)));
     }
@@ -229,7 +233,7 @@ class RequestConformanceTest {
                 .mapToObj(i -> i % 50 == 1 ? 200_000 + i : i)
                 .toList();
         sizes.stream().skip(1).forEach(size -> client.send("n1", HELD, new byte[size]));
-        ground.await("all have arrived", () -> stat(server, "requests_in") == 200 && !held.isEmpty());
+        ground.await("all have arrived", () -> stat(server, "requests_in") == arrivalRequests + 200 && !held.isEmpty());
         assertEquals(1, held.size());
         gate.complete(ONE);
         ground.await("all are handled", () -> held.size() == 200);
@@ -243,8 +247,9 @@ class RequestConformanceTest {
         start(kind, MessageConfig.DEFAULTS.withIdleTimeout(Duration.ofMillis(100)));
         echoes(ONE);
         ground.await("closed", () -> stat(client, "links") + stat(server, "links") == 0);
+        long opened = stat(client, "links_opened");
         echoes(ONE);
-        assertEquals(2, stat(client, "links_opened"));
+        assertEquals(opened + 1, stat(client, "links_opened"));
         assertEquals(0, stat(client, "links_failed") + stat(server, "links_failed"));
     }
 

@@ -20,6 +20,7 @@ import dev.hearsay.agent.remote.MemberCommands;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Conditions;
 import dev.hearsay.api.JoinResult;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.text.HostPort;
 import java.io.IOException;
@@ -81,8 +82,10 @@ final class AgentRoutes {
             @Field("Whether the node's event loop responds, as /livez says")
             boolean live,
 
-            @Field("Whether it is ready, as /readyz says: it has asked its seeds once, and is not about to end")
-            boolean ready,
+            @Field("Whether it is ready, as /readyz says") boolean ready,
+
+            @Field("The member's phase: searching, fetching, ready, draining, handing_off or gone")
+            String phase,
 
             @Field("Lifeguard's local health score: 0 is well, 7 is worst")
             int healthScore,
@@ -219,6 +222,9 @@ final class AgentRoutes {
                 new Health(
                         live,
                         ready,
+                        figures.get("hearsay.phase") instanceof Long phase
+                                ? Lifecycle.Phase.values()[phase.intValue()].label()
+                                : "",
                         figures.get("health_score") instanceof Long score ? score.intValue() : 0,
                         word(figures, "hearsay.health_reason"),
                         (int) cluster.members().stream()

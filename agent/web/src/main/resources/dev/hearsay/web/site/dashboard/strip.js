@@ -25,9 +25,10 @@ export function connectionStrip(app, title) {
     const { health } = app.state;
     const score =
       health === null ? "" : `, local health ${health.health_score} (${health.health_score > 0 ? visible(health.health_reason) : "healthy"})`;
-    if (own !== "" && told !== own + score) {
-      told = own + score;
-      byId("own").replaceChildren("seen from ", el("a", { href: memberHash(own) }, shown(own, 40)), score);
+    const phase = health?.phase && health.phase !== "ready" ? ` (${visible(health.phase.replace("_", " "))})` : "";
+    if (own !== "" && told !== own + phase + score) {
+      told = own + phase + score;
+      byId("own").replaceChildren("seen from ", el("a", { href: memberHash(own) }, shown(own, 40)), phase + score);
     }
     advise(health?.conditions ?? []);
   });

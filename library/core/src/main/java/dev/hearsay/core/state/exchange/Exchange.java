@@ -411,8 +411,8 @@ public final class Exchange {
         if (awaited.getOrDefault(running.with.name(), Integer.MAX_VALUE) < running.number) {
             awaited.remove(running.with.name());
             out.emit(new Event.StateCompared(running.with.name(), complete));
-            beginAwaited(now, out);
         }
+        beginAwaited(now, out);
     }
 
     /** Fails the open exchange if it was waiting for that stream. */

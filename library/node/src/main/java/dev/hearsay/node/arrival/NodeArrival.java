@@ -1,0 +1,77 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.core.Event;
+import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.join.Joins;
+import dev.hearsay.node.partition.NodePartitions;
+import dev.hearsay.node.request.Requests;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a {@link Search} while the member is arriving, and answers other newcomers. On the loop, unless stated otherwise. */
+public final class NodeArrival implements Feature {
+    private final FeatureContext context;
+    private final Joins joins;
+    private volatile @Nullable Search search;
+
+    /** Starts nothing. Any thread. */
+    public NodeArrival(FeatureContext context, Joins joins) {
+        this.context = context;
+        this.joins = joins;
+    }
+
+    /** Registers the handlers that tell newcomers this member's status. Any thread. */
+    public static void answer(FeatureContext context, Requests requests) {
+        Supplier<CompletableFuture<Status>> own = () -> CompletableFuture.supplyAsync(
+                () -> new Status(
+                        context.feature(NodeArrival.class).status(),
+                        context.loop().snapshot().live()),
+                context.loop()::execute);
+        requests.register(Status.REQUEST, request -> own.get().thenApply(Status::encode));
+        EarlierReleases.answer(requests, own);
+    }
+
+    private Kind status() {
+        Phase phase = context.lifecycle().phase();
+        if (phase != Phase.READY) {
+            return phase.departing()
+                    ? Kind.UNKNOWN
+                    : search == null || search.isOver() ? Kind.JOINING : search.status();
+        }
+        // An application holds its partitions until it has given the node its seeds.
+        NodePartitions partitions = context.started(NodePartitions.class);
+        return !context.lifecycle().hasSearched() && partitions != null && partitions.isHeld()
+                ? Kind.JOINING
+                : Kind.READY;
+    }
+
+    /** Begins or advances the search, because something that it depends on has changed. */
+    public void step() {
+        if (search == null || search.isOver()) {
+            search = context.lifecycle().phase().arriving() ? new Search(context, joins) : null;
+        }
+        if (search != null) {
+            search.step();
+        }
+    }
+
+    /** Returns whether the member has reason to think that there is a pool which it has not met. Any thread. */
+    public boolean isApart() {
+        Search running = search;
+        return context.loop().snapshot().live() <= 1
+                ? joins.underWay() || context.lifecycle().phase() == Phase.SEARCHING
+                : running != null && running.isApart();
+    }
+
+    @Override
+    public void onEvents(List<Event> events) {
+        if (search != null) {
+            context.loop().command(this::step);
+        }
+    }
+}

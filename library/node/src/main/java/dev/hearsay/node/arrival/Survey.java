@@ -1,0 +1,147 @@
+package dev.hearsay.node.arrival;
+
+import dev.hearsay.core.Prng;
+import dev.hearsay.core.membership.Member;
+import dev.hearsay.node.arrival.Status.Kind;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedOutcome;
+import dev.hearsay.wire.Capability;
+import dev.hearsay.wire.Trailer;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
+ * pool, and widens with each answer and each pause. On the loop.
+ */
+final class Survey {
+    /** The size of the sample. A newcomer that has found a ready member says so, which makes a miss unlikely. */
+    private static final int MAX_MEMBERS = 32;
+
+    private final FeatureContext context;
+    private final NodeLoop loop;
+    private final Runnable onAnswer;
+    private final Map<String, Kind> answers = new TreeMap<>();
+    private final Set<String> pending = new TreeSet<>();
+    private List<Member> sample = List.of();
+    private long version = -1;
+    private int width = 1;
+
+    Survey(FeatureContext context, Runnable onAnswer) {
+        this.context = context;
+        this.loop = context.loop();
+        this.onAnswer = onAnswer;
+    }
+
+    /** Follows the member list. If any member has state for this one, only those count. */
+    void update(List<SeedOutcome> seeds) {
+        if (version == loop.snapshot().version()) {
+            return;
+        }
+        version = loop.snapshot().version();
+        Set<String> joined = new TreeSet<>();
+        seeds.stream()
+                .filter(SeedOutcome::tried)
+                .forEach(seed -> joined.add(seed.result().address()));
+        List<Member> others = loop.snapshot().members().stream()
+                .filter(member -> member.state().live() && !member.name().equals(context.name()))
+                .toList();
+        List<Member> sharing = others.stream().filter(this::sharesState).toList();
+        sample = (sharing.isEmpty() ? others : sharing)
+                .stream()
+                        .map(member -> Map.entry(
+                                joined.contains(member.address().toString()) ? Long.MIN_VALUE : rank(member), member))
+                        .sorted(Comparator.comparingLong(Map.Entry::getKey))
+                        .limit(MAX_MEMBERS)
+                        .map(Map.Entry::getValue)
+                        .toList();
+        answers.keySet().retainAll(members());
+    }
+
+    /** Each newcomer has its own order, so that many do not ask the same members. */
+    private long rank(Member member) {
+        return Prng.mix(((long) context.name().hashCode() << 32) + member.name().hashCode());
+    }
+
+    private boolean sharesState(Member member) {
+        return context.setup().state().enabled()
+                && Trailer.decode(member.meta()).capabilities().contains(Capability.STATE);
+    }
+
+    List<String> members() {
+        return sample.stream().map(Member::name).toList();
+    }
+
+    /** Returns the members whose last answer was this. */
+    List<String> members(Kind kind) {
+        return members().stream().filter(name -> answers.get(name) == kind).toList();
+    }
+
+    boolean has(Kind kind) {
+        return answers.containsValue(kind);
+    }
+
+    boolean isComplete() {
+        return answers.size() == sample.size();
+    }
+
+    /** Returns the addresses of the members that have said that they are starting. */
+    List<String> starting() {
+        return sample.stream()
+                .filter(member -> isStarting(answers.getOrDefault(member.name(), Kind.UNKNOWN)))
+                .map(member -> member.address().toString())
+                .toList();
+    }
+
+    private static boolean isStarting(Kind kind) {
+        return kind != Kind.READY && kind != Kind.UNKNOWN;
+    }
+
+    /** Asks members that have not answered. */
+    void askNew() {
+        for (Member member : sample) {
+            if (pending.size() < width + answers.size() && !answers.containsKey(member.name())) {
+                ask(member);
+            }
+        }
+    }
+
+    /** After a pause: asks again those that have answered. */
+    void askAgain() {
+        width = pending.isEmpty() ? width : Math.min(width + 1, MAX_MEMBERS);
+        sample.stream().filter(member -> answers.containsKey(member.name())).forEach(this::ask);
+    }
+
+    private void ask(Member member) {
+        if (pending.add(member.name())) {
+            var unused = EarlierReleases.ask(
+                            type -> Promises.outcome(context.request(member.name(), type, new byte[0])))
+                    .exceptionally(failure -> new Status(Kind.UNKNOWN, 0))
+                    .thenAccept(status -> loop.command(() -> onStatus(member, status)));
+        }
+    }
+
+    /** A member that knows more members may have met the pool since this one joined it. */
+    private void onStatus(Member member, Status status) {
+        int live = loop.snapshot().live();
+        if (status.live() > live && live <= MAX_MEMBERS && answers.get(member.name()) != status.kind()) {
+            loop.rejoin(member.address(), true, outcome -> record(member.name(), status.kind()));
+        } else {
+            record(member.name(), status.kind());
+        }
+    }
+
+    private void record(String member, Kind kind) {
+        pending.remove(member);
+        if (members().contains(member)) {
+            answers.put(member, kind);
+        }
+        loop.command(onAnswer);
+    }
+}

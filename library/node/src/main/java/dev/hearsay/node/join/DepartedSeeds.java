@@ -1,0 +1,63 @@
+package dev.hearsay.node.join;
+
+import dev.hearsay.core.Address;
+import dev.hearsay.core.Prng;
+import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedOutcome;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Retries a seed quickly after its member has left or failed. A sole seed knows nobody after a restart, and the next
+ * regular round may be a minute away. Its name is looked up each time, as the address may have a new owner. On the loop.
+ */
+final class DepartedSeeds {
+    /** A guess at how long a restart takes. */
+    private static final long WINDOW_NANOS = Duration.ofMinutes(2).toNanos();
+
+    /** The mean time between the attempts of the whole pool, whatever its size. */
+    private static final long PACE_NANOS = Duration.ofMillis(400).toNanos();
+
+    private final NodeLoop loop;
+    private final Prng random;
+    private final BiConsumer<String, Consumer<List<SeedOutcome>>> join;
+    private final Set<String> retried = new TreeSet<>();
+
+    /** The function joins through one seed, and reports no outcome if that is no seed any more. */
+    DepartedSeeds(NodeLoop loop, Prng random, BiConsumer<String, Consumer<List<SeedOutcome>>> join) {
+        this.loop = loop;
+        this.random = random;
+        this.join = join;
+    }
+
+    /** Begins the retries if the last round has listed the address. */
+    void onDeparted(Address address, List<SeedOutcome> lastRound) {
+        String text = address.toString();
+        for (SeedOutcome outcome : lastRound) {
+            if (outcome.result().address().equals(text)
+                    && retried.add(outcome.result().seed())) {
+                retry(outcome.result().seed(), text, loop.nanoTime());
+            }
+        }
+    }
+
+    private void retry(String seed, String address, long since) {
+        long mean = PACE_NANOS * Math.max(1, loop.snapshot().live());
+        loop.schedule(
+                () -> join.accept(seed, outcomes -> {
+                    boolean missing = outcomes.stream()
+                            .anyMatch(each ->
+                                    each.tried() && each.result().address().equals(address));
+                    if (missing && loop.nanoTime() - since < WINDOW_NANOS) {
+                        retry(seed, address, since);
+                    } else {
+                        retried.remove(seed);
+                    }
+                }),
+                PACE_NANOS + random.delayBelow(2 * (mean - PACE_NANOS) + 1));
+    }
+}
