@@ -91,7 +91,7 @@ public final class SharedModel {
      * @param minMembers how many members must take part, this one included; 1 to 256
      * @return fails with {@link TooFewMembersException}, as {@link #fetch} does if peers have posted and none delivers, with
      *     {@link RunFinishedException} if the run finishes before this member has posted, and with {@link IllegalStateException} if the
-     *     model is withdrawn or the node closes
+     *     node has not joined its cluster within the limit, the model is withdrawn or the node closes
      * @throws IllegalArgumentException if an argument is out of range, and as {@link #average} does
      * @throws IllegalStateException as {@link #average} does, which includes {@link RunFinishedException}
      */

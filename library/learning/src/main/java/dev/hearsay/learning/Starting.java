@@ -1,6 +1,7 @@
 package dev.hearsay.learning;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.learning.HeldVersions.Version;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import java.util.function.Consumer;
  * it and wait for it. Nobody merges or adopts a placeholder.
  *
  * <pre>
- * look    too few members offer the model -&gt; look, or fail when the time is up
+ * look    too few members offer the model, or this one has not joined -&gt; look, or fail when the time is up
  *         this member has posted -&gt; done, with that post
  *         a peer has posted -&gt; adopt
  *         otherwise -&gt; done, with the given model
@@ -55,18 +56,24 @@ final class Starting extends WaitingCall<InitialModel> {
         if (model.isWithdrawn()) {
             throw Models.withdrawn(model.name);
         }
+        // Until it has joined, a member cannot tell a new run from one whose offers it has not heard of.
+        Lifecycle lifecycle = Lifecycle.of(cluster);
+        boolean arriving = own.placeholder() && lifecycle.phase().arriving();
         if (own.placeholder()) {
             models.checkNotFinished(model.name);
         }
         Roster roster = new Roster(cluster, model.name, own);
         List<String> members = roster.present.stream().map(Offer::member).toList();
-        if (members.size() >= terms.minMembers) {
+        boolean tooFew = members.size() < terms.minMembers;
+        if (!tooFew && !arriving) {
             choose(sources(roster), members);
-        } else if (isLate()) {
+        } else if (!isLate()) {
+            after(POLL, this::look);
+        } else if (tooFew) {
             roster.skipped.keySet().removeAll(members);
             throw new TooFewMembersException("the start", terms.minMembers, members, roster.skipped);
         } else {
-            after(POLL, this::look);
+            throw new IllegalStateException("this member has not joined its cluster in time: " + lifecycle.reason());
         }
     }
 

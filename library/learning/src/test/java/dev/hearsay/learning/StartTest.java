@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Lifecycle;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
@@ -87,6 +88,20 @@ class StartTest {
         assertEquals(
                 vector(1),
                 await(model(2).withTrust(Trust.NONE).start(FRESH, HOUR, 3)).tensors());
+    }
+
+    @Test
+    void aRestartedNodeWaitsUntilItHasJoinedAndGetsAPeersPost() {
+        train(0, 1, 10);
+        sim.crash(2).isolate(2);
+        var unused = Lifecycle.of(sim.restart(2)).hold();
+        String message =
+                String.valueOf(failure(model(2).start(FRESH, ofSeconds(5), 1)).getMessage());
+        assertTrue(message.startsWith("this member has not joined"), message);
+        var waiting = start(2, 1);
+        sim.run(ofSeconds(5)).heal();
+        await(sim.cluster(2).join("n0"));
+        assertEquals(vector(1), await(waiting).tensors());
     }
 
     @Test
