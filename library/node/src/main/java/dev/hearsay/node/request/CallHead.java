@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hearsay.node.link.Chunks;
 import dev.hearsay.node.link.Frame;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ record CallHead(Type type, long id, String text, Map<String, String> headers) {
     }
 
     CallHead(Type type, long id, String text) {
-        this(type, id, text, Map.of());
+        this(type, id, text, Collections.emptyMap());
     }
 
     /** Returns null for a type of a later version. */
@@ -47,7 +48,7 @@ record CallHead(Type type, long id, String text, Map<String, String> headers) {
             return null;
         }
         long id = bytes.getLong();
-        Map<String, String> headers = first == type ? Map.of() : Headers.decode(bytes);
+        Map<String, String> headers = first == type ? Collections.emptyMap() : Headers.decode(bytes);
         return new CallHead(TYPES[type], id, Chunks.text(bytes), headers);
     }
 

@@ -6,6 +6,7 @@ import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.wire.Capability;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,7 +35,7 @@ public final class Interception implements Feature {
     /** See {@link RequestInterceptor#send}. */
     public <R> CompletableFuture<R> send(String name, Function<Map<String, String>, CompletableFuture<R>> send) {
         return interceptor == null || name.startsWith(OWN_PREFIX)
-                ? send.apply(Map.of())
+                ? send.apply(Collections.emptyMap())
                 : interceptor.send(name, headers -> send.apply(limit(name, headers)));
     }
 
@@ -52,7 +53,7 @@ public final class Interception implements Feature {
 
     /** Returns the headers, or none if the member does not read them. */
     Map<String, String> headersFor(String member, Map<String, String> headers) {
-        return headers.isEmpty() || readsHeaders(member) ? headers : Map.of();
+        return headers.isEmpty() || readsHeaders(member) ? headers : Collections.emptyMap();
     }
 
     private boolean readsHeaders(String member) {
