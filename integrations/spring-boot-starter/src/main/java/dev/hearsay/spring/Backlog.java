@@ -3,6 +3,8 @@ package dev.hearsay.spring;
 import dev.hearsay.api.Cluster;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -12,33 +14,52 @@ final class Backlog {
     private static final Logger log = LoggerFactory.getLogger(Backlog.class);
 
     private final Object listener;
+    private final LongConsumer onDropped;
     private final Deque<Runnable> calls = new ArrayDeque<>();
-    private boolean open;
+    private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
+    private volatile boolean open;
     private long dropped;
 
-    Backlog(Object listener) {
+    /** {@code onDropped} is called in place of the calls that found no room. */
+    Backlog(Object listener, LongConsumer onDropped) {
         this.listener = listener;
+        this.onDropped = onDropped;
     }
 
-    /** Runs the call on this thread, or keeps it. The oldest call makes room, as for any slow listener. */
+    /** Keeps the call, or runs it on this thread after the kept ones. The oldest call makes room, as for any slow listener. */
     void run(Runnable call) {
-        synchronized (this) {
-            if (!open) {
-                if (calls.size() == Cluster.Listener.MAX_PENDING) {
-                    calls.removeFirst();
-                    dropped++;
-                }
-                calls.add(call);
-                return;
-            }
+        if (open || !keep(call, Cluster.Listener.MAX_PENDING)) {
+            drained.join();
+            call.run();
         }
-        call.run();
+    }
+
+    /** Keeps a request's call, or runs it at once. Requests have no order, and the node bounds their number. */
+    void runRequest(Runnable call) {
+        if (open || !keep(call, Integer.MAX_VALUE)) {
+            call.run();
+        }
+    }
+
+    private synchronized boolean keep(Runnable call, int capacity) {
+        if (open) {
+            return false;
+        }
+        if (calls.size() == capacity) {
+            calls.removeFirst();
+            dropped++;
+        }
+        return calls.add(call);
     }
 
     /** Runs the kept calls on a thread of their own: a listener may block, and must not hold the start. */
     synchronized void open() {
+        open = true;
+        if (dropped > 0) {
+            calls.addFirst(() -> onDropped.accept(dropped));
+        }
         if (calls.isEmpty()) {
-            open = true;
+            drained.complete(null);
             return;
         }
         Thread thread = new Thread(this::drain, "hearsay-listener-backlog");
@@ -47,20 +68,13 @@ final class Backlog {
     }
 
     private void drain() {
-        for (Runnable call = next(); call != null; call = next()) {
+        for (Runnable call = calls.poll(); call != null; call = calls.poll()) {
             try {
                 call.run();
             } catch (RuntimeException | Error e) {
                 log.warn("{} has failed", listener, e);
             }
         }
-    }
-
-    private synchronized @Nullable Runnable next() {
-        open = calls.isEmpty();
-        if (open && dropped > 0) {
-            log.warn("{} has missed {} events while the application started", listener, dropped);
-        }
-        return calls.poll();
+        drained.complete(null);
     }
 }

@@ -12,10 +12,11 @@ import java.lang.annotation.Target;
  * {@link dev.hearsay.api.topic.TopicMessage} or {@link dev.hearsay.api.message.Request}.
  *
  * <p>The method returns {@code void}. For a query it may instead return the answer as {@code String} or {@code byte[]}, or null for no
- * answer. For a request it returns the reply, or a {@link java.util.concurrent.CompletionStage} of it. Any other signature ends the start.
+ * answer. For a request it returns the reply, which {@link HearsayCodecs} converts, as it does payloads. Any result may come in a
+ * {@code Future}, {@code CompletionStage} or {@code Mono}. Any other signature fails the start.
  *
- * <p>The payloads of topics and requests, and replies, are {@code String} or {@code byte[]}, or have a {@link dev.hearsay.api.Codec} bean
- * of their type. Otherwise the application's Jackson mapper converts them.
+ * <p>A method that takes a {@link dev.hearsay.api.topic.Gap} is called in place of the events that another listener of its bean has missed.
+ * Its names select those listeners. A gap that comes from no topic has this member as its publisher, and session 0.
  *
  * <p>Each method is a {@linkplain dev.hearsay.api.Cluster#listen listener} of its own: calls come one at a time, in order, and may block.
  * Exceptions are logged. Requests and different topics may run at once, and an exception fails its request. What happens while beans

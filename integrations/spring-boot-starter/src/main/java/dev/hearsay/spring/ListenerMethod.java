@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
-import dev.hearsay.api.Codec;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.StateChange;
@@ -15,22 +14,21 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicListener;
 import dev.hearsay.api.topic.TopicMessage;
+import io.micrometer.observation.ObservationRegistry;
 import java.lang.reflect.Method;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.support.AopUtils;
-import org.springframework.core.ResolvableType;
-import org.springframework.util.ReflectionUtils;
 
-/** Calls one {@link HearsayListener} method, through the bean's proxy if it has one. It may subscribe before the bean exists. */
+/** The subscription of one {@link HearsayListener} method. It may begin before the bean exists. */
 final class ListenerMethod implements Cluster.Listener, StateListener {
     private static final Logger log = LoggerFactory.getLogger(ListenerMethod.class);
     private static final Set<Class<?>> EVENTS = Set.of(
@@ -39,15 +37,18 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
             IncomingQuery.class,
             StateChange.class,
             TopicMessage.class,
-            Request.class);
-    private static final Set<Class<?>> ANSWERS = Set.of(String.class, byte[].class);
-
-    private record Target(Object bean, Method method, Codec<Object> payload, Codec<Object> reply) {}
+            Request.class,
+            Gap.class);
 
     private record Decoded(Request<byte[]> raw, Object payload) implements Request<Object> {
         @Override
         public String from() {
             return raw.from();
+        }
+
+        @Override
+        public Map<String, String> headers() {
+            return raw.headers();
         }
 
         @Override
@@ -64,47 +65,46 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
     /** The members whose {@code JOINED} was made up, and of which no event has come since. */
     private final Set<String> announced = new HashSet<>();
 
-    private volatile @Nullable Target target;
+    private volatile @Nullable ListenerTarget target;
+    private volatile List<ListenerMethod> gapMethods = List.of();
+    private volatile String self = "";
 
     ListenerMethod(Method declared, List<String> names) {
         this.declared = declared;
         this.names = names;
-        this.backlog = new Backlog(declared);
+        this.backlog = new Backlog(declared, this::reportDropped);
         if (declared.getParameterCount() != 1 || !EVENTS.contains(declared.getParameterTypes()[0])) {
-            throw refusal("must take one MemberEvent, UserEvent, IncomingQuery, StateChange, TopicMessage or Request");
+            throw refusal(
+                    declared,
+                    "must take one MemberEvent, UserEvent, IncomingQuery, StateChange, TopicMessage, Request or Gap");
         }
         this.eventType = declared.getParameterTypes()[0];
-        boolean answers = eventType == IncomingQuery.class && ANSWERS.contains(declared.getReturnType());
-        if (!answers && eventType != Request.class && declared.getReturnType() != void.class) {
-            throw refusal("must return void, or String or byte[] for a query");
+        if ((eventType == TopicMessage.class || eventType == Request.class) && names.isEmpty()) {
+            throw refusal(declared, "must name its topics or requests, as in @HearsayListener(\"orders\")");
         }
-        if (hasPayload() && names.isEmpty()) {
-            throw refusal("must name its topics or requests, as in @HearsayListener(\"orders\")");
+        if (names.stream().anyMatch(name -> name.startsWith("#{"))) {
+            throw refusal(declared, "has an expression as a name: use a placeholder, as in ${orders.topic}");
         }
     }
 
-    private IllegalStateException refusal(String problem) {
-        return new IllegalStateException("@HearsayListener " + declared + " " + problem);
-    }
-
-    private boolean hasPayload() {
-        return eventType == TopicMessage.class || eventType == Request.class;
+    static IllegalStateException refusal(Method method, String problem) {
+        return new IllegalStateException("@HearsayListener " + method + " " + problem);
     }
 
     /** Subscribes, and keeps the events until {@link #start}. */
     synchronized void subscribe(Cluster cluster) {
+        self = cluster.self().name();
         if (eventType == TopicMessage.class) {
             names.forEach(name -> subscriptions.add(cluster.topic(name).subscribe(new Subscriber(name))));
         } else if (eventType == Request.class) {
             names.forEach(name -> subscriptions.add(cluster.onRequestAsync(RequestType.of(name), this::onRequest)));
-        } else {
+        } else if (eventType != Gap.class) {
             subscriptions.add(eventType == StateChange.class ? cluster.state().watch(this) : cluster.listen(this));
         }
         if (eventType == MemberEvent.class) {
             // Others can join this node from the moment at which its port is open.
             for (ClusterMember member : cluster.members()) {
-                if (member.status().live()
-                        && !member.name().equals(cluster.self().name())) {
+                if (member.status().live() && !member.name().equals(self)) {
                     announced.add(member.name());
                     deliver(member.name(), new MemberEvent(MemberEvent.Kind.JOINED, member, ""));
                 }
@@ -112,25 +112,34 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
         }
     }
 
-    void start(Object bean, PayloadCodecs codecs) {
-        Method method = AopUtils.selectInvocableMethod(declared, bean.getClass());
-        ReflectionUtils.makeAccessible(method);
-        ResolvableType bytes = ResolvableType.forClass(byte[].class);
-        ResolvableType payload = ResolvableType.forMethodParameter(declared, 0, AopUtils.getTargetClass(bean));
-        ResolvableType reply = ResolvableType.forMethodReturnType(declared, AopUtils.getTargetClass(bean));
-        if (CompletionStage.class.isAssignableFrom(declared.getReturnType())) {
-            reply = reply.as(CompletionStage.class).getGeneric();
+    /** Connects the method to its bean, and to the bean's methods that take its gaps. */
+    void bind(Object bean, List<ListenerMethod> siblings, HearsayCodecs codecs, ObservationRegistry registry) {
+        if (eventType == Gap.class && siblings.stream().noneMatch(this::takesGapsOf)) {
+            throw refusal(
+                    declared,
+                    "would never be called: put it in the bean whose listener may miss events, with the same name or none");
         }
-        boolean silent = reply.resolve() == void.class || reply.resolve() == Void.class;
-        try {
-            target = new Target(
-                    bean,
-                    method,
-                    codecs.of(hasPayload() ? payload.getGeneric() : bytes),
-                    codecs.of(silent ? bytes : reply));
-        } catch (IllegalStateException e) {
-            throw refusal("has no codec: " + e.getMessage());
-        }
+        gapMethods = siblings.stream().filter(each -> each.takesGapsOf(this)).toList();
+        target = new ListenerTarget(bean, declared, codecs, registry);
+    }
+
+    private boolean takesGapsOf(ListenerMethod other) {
+        return eventType == Gap.class
+                && other.eventType != Gap.class
+                && other.eventType != Request.class
+                && selectsAny(other.names);
+    }
+
+    private boolean selectsAny(List<String> others) {
+        return names.isEmpty() || !Collections.disjoint(names, others);
+    }
+
+    boolean isBound() {
+        return target != null;
+    }
+
+    /** Begins to call the method. All methods of the bean must be bound. */
+    void start() {
         backlog.open();
     }
 
@@ -160,7 +169,30 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
 
     @Override
     public void onGap(long dropped) {
-        log.warn("{} is too slow and has missed up to {} changes", declared, dropped);
+        onMissed(dropped);
+    }
+
+    public void onMissed(long events) {
+        backlog.run(() -> reportDropped(events));
+    }
+
+    /** Events that this member has dropped have no publisher and no sequence, so their gap only counts them. */
+    private void reportDropped(long events) {
+        report(names, new Gap(self, 0, 1, events));
+    }
+
+    private void report(List<String> sources, Gap gap) {
+        List<ListenerMethod> takers =
+                gapMethods.stream().filter(each -> each.selectsAny(sources)).toList();
+        if (takers.isEmpty()) {
+            log.warn(
+                    "{} has missed up to {} events of {} from '{}'. To reload then, add a @HearsayListener that takes a Gap",
+                    declared,
+                    gap.count(),
+                    sources.isEmpty() ? "any name" : sources,
+                    gap.publisher());
+        }
+        takers.forEach(each -> each.target().callAndWait(gap));
     }
 
     @Override
@@ -171,9 +203,9 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
     }
 
     private void answer(IncomingQuery query) {
-        Object answer = call(query);
+        Object answer = target().callAndWait(query);
         if (answer != null) {
-            var unused = query.respond(target().reply().encode(answer)).exceptionally(failure -> {
+            var unused = query.respond(target().encode(answer)).exceptionally(failure -> {
                 log.warn("The answer of {} was not sent", declared, failure);
                 return null;
             });
@@ -183,25 +215,18 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
     private CompletionStage<byte[]> onRequest(Request<byte[]> request) {
         CompletableFuture<Request<byte[]>> turn = new CompletableFuture<>();
         CompletionStage<byte[]> reply = turn.thenCompose(this::handle);
-        backlog.run(() -> turn.complete(request));
+        backlog.runRequest(() -> turn.complete(request));
         return reply;
     }
 
     private CompletionStage<byte[]> handle(Request<byte[]> request) {
-        try {
-            Object result = call(new Decoded(request, target().payload().decode(request.payload())));
-            CompletionStage<?> stage =
-                    result instanceof CompletionStage<?> later ? later : CompletableFuture.completedFuture(result);
-            return stage.thenApply(
-                    reply -> reply == null ? new byte[0] : target().reply().encode(reply));
-        } catch (UndeclaredThrowableException checked) {
-            return CompletableFuture.failedFuture(checked.getUndeclaredThrowable());
-        }
+        return target().call(new Decoded(request, target().decode(request.payload())))
+                .thenApply(target()::encode);
     }
 
     private void deliver(String name, Object event) {
         if (wants(name, event)) {
-            backlog.run(() -> call(event));
+            backlog.run(() -> target().callAndWait(event));
         }
     }
 
@@ -209,11 +234,7 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
         return eventType.isInstance(event) && (names.isEmpty() || names.contains(name));
     }
 
-    private @Nullable Object call(Object event) {
-        return ReflectionUtils.invokeMethod(target().method(), target().bean(), event);
-    }
-
-    private Target target() {
+    private ListenerTarget target() {
         return requireNonNull(target);
     }
 
@@ -229,18 +250,22 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
             backlog.run(() -> {
                 Object payload;
                 try {
-                    payload = target().payload().decode(message.payload());
+                    payload = target().decode(message.payload());
                 } catch (RuntimeException e) {
                     log.warn("{} cannot read a message of '{}' on topic '{}'", declared, message.publisher(), topic, e);
+                    report(
+                            List.of(topic),
+                            new Gap(message.publisher(), message.session(), message.sequence(), message.sequence()));
                     return;
                 }
-                call(new TopicMessage<>(message.publisher(), message.session(), message.sequence(), payload));
+                target().callAndWait(new TopicMessage<>(
+                        message.publisher(), message.session(), message.sequence(), payload));
             });
         }
 
         @Override
         public void onGap(Gap gap) {
-            log.warn("{} has missed {} messages of '{}' on topic '{}'", declared, gap.count(), gap.publisher(), topic);
+            backlog.run(() -> report(List.of(topic), gap));
         }
     }
 }

@@ -1,0 +1,53 @@
+package dev.hearsay.spring;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.RequestInterceptor;
+import dev.hearsay.api.partition.Partitions;
+import io.micrometer.observation.ObservationRegistry;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+
+/** What listeners and handlers run with: codecs, threads and tracing. */
+@Configuration(proxyBeanMethods = false)
+final class ListenerConfiguration {
+    @Bean
+    HearsayCodecs hearsayCodecs(ConfigurableListableBeanFactory beans) {
+        return new HearsayCodecs(beans);
+    }
+
+    /** These beans work by existing, so nothing may ever ask for them. */
+    @Bean
+    static LazyInitializationExcludeFilter hearsayEagerBeans() {
+        return LazyInitializationExcludeFilter.forBeanTypes(Partitions.class, Cluster.Subscription.class);
+    }
+
+    @Bean
+    @ConditionalOnClass(name = "io.micrometer.tracing.Tracer")
+    @ConditionalOnMissingBean(RequestInterceptor.class)
+    RequestTracing hearsayTracing(ObjectProvider<ObservationRegistry> registries) {
+        return new RequestTracing(registries);
+    }
+
+    /** Comes first, so that the application's customizers can override it. */
+    @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    HearsayCustomizer hearsayCallbacks(Environment environment, ObjectProvider<RequestInterceptor> interceptor) {
+        return builder -> {
+            interceptor.ifAvailable(builder::interceptor);
+            // This is Boot's Threading.VIRTUAL, which has another package in Boot 4.
+            if (environment.getProperty("spring.threads.virtual.enabled", Boolean.class, false)
+                    && Runtime.version().feature() >= 21) {
+                builder.executor(new VirtualThreadTaskExecutor("hearsay-virtual-"));
+            }
+        };
+    }
+}
