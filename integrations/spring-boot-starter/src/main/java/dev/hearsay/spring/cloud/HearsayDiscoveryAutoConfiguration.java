@@ -7,6 +7,7 @@ import dev.hearsay.spring.join.FirstJoin;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
@@ -35,6 +36,12 @@ public final class HearsayDiscoveryAutoConfiguration {
         DiscoveryClient hearsayDiscoveryClient(Cluster cluster, FirstJoin join) {
             return new HearsayDiscoveryClient(new Lookups(cluster.services(), join));
         }
+    }
+
+    @Bean
+    @ConditionalOnMissingClass("org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier")
+    MissingLoadBalancer hearsayMissingLoadBalancer(ConfigurableApplicationContext context) {
+        return new MissingLoadBalancer(context);
     }
 
     @Bean
