@@ -16,7 +16,7 @@
   <properties>
     <shedlock.version>7.10.1</shedlock.version>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <internal.packages>dev.hearsay.spring.actuator,dev.hearsay.spring.cloud,dev.hearsay.spring.join</internal.packages>
+    <internal.packages>dev.hearsay.spring.actuator,dev.hearsay.spring.cloud,dev.hearsay.spring.join,dev.hearsay.spring.relay</internal.packages>
   </properties>
 
   <dependencies>
@@ -24,7 +24,7 @@
       <groupId>dev.hearsay</groupId>
       <artifactId>hearsay</artifactId>
     </dependency>
-    <!-- Compiled against the oldest supported Boot. examples/spring-orders runs the jar on both. -->
+    <!-- Compiled against the oldest supported Boot. tests/spring and examples/spring-orders run the jar on both. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-actuator-autoconfigure</artifactId>
@@ -48,6 +48,30 @@
       <groupId>org.springframework.cloud</groupId>
       <artifactId>spring-cloud-loadbalancer</artifactId>
       <version>4.3.0</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.cloud</groupId>
+      <artifactId>spring-cloud-bus</artifactId>
+      <version>4.3.0</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-messaging</artifactId>
+      <version>${spring.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-websocket</artifactId>
+      <version>${spring.version}</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -186,7 +210,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <classpathDependencyExcludes>org.springframework.boot:spring-boot-health</classpathDependencyExcludes>
+          <classpathDependencyExcludes>org.springframework.boot:spring-boot-health,org.springframework.cloud:spring-cloud-bus</classpathDependencyExcludes>
         </configuration>
       </plugin>
       <plugin>

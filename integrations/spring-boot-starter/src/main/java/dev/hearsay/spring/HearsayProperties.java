@@ -66,6 +66,8 @@ record HearsayProperties(
 
         @DefaultValue Jobs jobs,
         @DefaultValue Store state,
+        @DefaultValue Stomp stomp,
+        @DefaultValue Bus bus,
         @DefaultValue Registration registration) {
 
     /**
@@ -110,6 +112,20 @@ record HearsayProperties(
      */
     record Store(
             @Nullable String file, @DefaultValue("false") boolean sync) {}
+
+    /**
+     * STOMP without an external broker.
+     *
+     * @param enabled Whether messages of the simple broker reach the clients of all instances of this application.
+     */
+    record Stomp(@DefaultValue("false") boolean enabled) {}
+
+    /**
+     * Spring Cloud Bus without a broker.
+     *
+     * @param enabled Whether the events of Spring Cloud Bus travel over a topic.
+     */
+    record Bus(@DefaultValue("false") boolean enabled) {}
 
     /**
      * The web server as a service. The prefix is not {@code service}, because Kubernetes sets {@code HEARSAY_SERVICE_PORT}.

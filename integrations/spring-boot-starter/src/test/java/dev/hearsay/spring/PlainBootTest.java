@@ -18,7 +18,7 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 /** The other tests have all optional libraries. This one loads the starter with Boot alone. */
 class PlainBootTest {
     private static final Pattern OPTIONAL =
-            Pattern.compile("spring-(cloud|web|boot-actuator|boot-health)|micrometer-core|reactor-");
+            Pattern.compile("spring-(cloud|web|messaging|boot-actuator|boot-health)|micrometer-core|reactor-");
 
     @EnableAutoConfiguration
     static class App {}
