@@ -707,6 +707,8 @@
         <module>tests/consul-clients</module>
         <module>tests/fuzz</module>
         <module>tests/beside-grpc</module>
+        <module>tests/spring</module>
+        <module>tests/spring/boot-3</module>
         <module>examples/spring-orders</module>
         <module>examples/spring-orders/boot-3</module>
       </modules>
