@@ -81,8 +81,10 @@ final class JacksonCodec {
                         "cannot set up " + mapper.getName() + ": pass a mapper to Codec.json", e);
             }
         }
-        throw new IllegalStateException("Codec.json needs Jackson: add tools.jackson.core:jackson-databind or"
-                + " com.fasterxml.jackson.core:jackson-databind, or use Codec.of with another library");
+        throw new IllegalStateException(
+                "Codec.json needs Jackson: add tools.jackson.core:jackson-databind or"
+                        + " com.fasterxml.jackson.core:jackson-databind, or use Codec.of with another library."
+                        + " On the module path, add 'requires tools.jackson.databind' or 'requires com.fasterxml.jackson.databind'");
     }
 
     private static void set(Object builder, Class<?> features, String name, boolean on)
