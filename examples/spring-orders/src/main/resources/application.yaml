@@ -22,6 +22,7 @@ spring.config.activate.on-profile: orders
 spring.application.name: orders
 # A second report would do no harm. For a job that must never overlap, name hearsay.voters instead.
 hearsay.shedlock: claims
+hearsay.stomp.enabled: true
 ---
 spring.config.activate.on-profile: stock
 spring.application.name: stock

@@ -9,6 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.context.annotation.Profile;
 import org.springframework.http.ResponseEntity;
+import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -17,7 +18,7 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.HttpClientErrorException;
 import org.springframework.web.client.RestClient;
 
-/** Takes orders for the items in stock, and counts them in shared state. */
+/** Takes orders for the items in stock, counts them in shared state, and tells the live pages. */
 @RestController
 @Profile("orders")
 class OrdersController {
@@ -25,10 +26,12 @@ class OrdersController {
 
     private final Cluster cluster;
     private final RestClient stock;
+    private final SimpMessagingTemplate pages;
 
-    OrdersController(Cluster cluster, RestClient.Builder services) {
+    OrdersController(Cluster cluster, RestClient.Builder services, SimpMessagingTemplate pages) {
         this.cluster = cluster;
         this.stock = services.clone().baseUrl("http://stock").build();
+        this.pages = pages;
     }
 
     record Receipt(StockController.Item item, long sold, String takenBy) {}
@@ -36,10 +39,12 @@ class OrdersController {
     @PostMapping("/{name}")
     Receipt order(@PathVariable String name) {
         StockController.Item item = stock.get().uri("/{name}", name).retrieve().body(StockController.Item.class);
-        return new Receipt(
+        Receipt receipt = new Receipt(
                 requireNonNull(item, "stock has sent no body"),
                 cluster.state().counter(name).add(1).join(),
                 cluster.self().name());
+        pages.convertAndSend("/topic/orders", receipt);
+        return receipt;
     }
 
     @GetMapping("/{name}")
