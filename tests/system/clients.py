@@ -1,0 +1,168 @@
+"""The clients of one process. They work from its first "ready" until it is gone.
+
+Convergence can be judged only on data at rest, but clients never pause. So there are three banks, each a map, a counter
+and a service. Clients change one bank while the one before it is audited, and they read the last one that was audited.
+Keys are reused, so that the state stops growing.
+"""
+
+import contextlib
+import http.client
+import itertools
+import json
+import random
+import threading
+import time
+from collections.abc import Callable
+from typing import Any
+from urllib.parse import quote
+
+from history import Event, History
+from hosts import Failure, Host, Http
+
+BANKS = 3
+KEYS = 2000
+FAST, SLOW = 0.005, 0.3  # Mean seconds between two writes of a client.
+NO_EFFECT = (0, 404, 429)  # A 503 may also come from a member that stops in the middle of a write.
+
+
+class Workload:
+    """What the clients of a pool share."""
+
+    def __init__(self, history: History) -> None:
+        self.history = history
+        self.ids = itertools.count(1)
+        self.keys = [itertools.cycle(range(KEYS)) for _ in range(BANKS)]
+        self.bank = 0
+        self.audited: tuple[int, list[str]] | None = None  # A bank and its keys.
+        self.applications: list[str] = []
+
+
+class Clients:
+    def __init__(self, workload: Workload, process: str, host: Host, application: bool, seed: float) -> None:
+        self.workload, self.process, self.host = workload, process, host
+        self.random = random.Random(seed)
+        self.listening, self.ready, self.gone = threading.Event(), threading.Event(), threading.Event()
+        self.writing = threading.Lock()
+        self.fast_until = 0.0
+        self.last_key = ""
+        self.watch: Event = {"since": None, "heard": {}}
+        steps = [self.write, self.read, self.follow, *([self.call, self.call_key, self.publish] if application else [])]
+        self.threads = [threading.Thread(target=self.repeat, args=[step], daemon=True) for step in steps]
+        self.prober = threading.Thread(target=self.start_when_ready, daemon=True)
+
+    def start_when_ready(self) -> None:
+        with contextlib.closing(Http(self.host)) as connection:
+            while (status := connection.ask("GET", "/readyz")[0]) != 200:
+                if status:
+                    self.listening.set()
+                if self.gone.wait(0.25):
+                    return
+        self.workload.history.record("ready", process=self.process)
+        for thread in self.threads:
+            thread.start()
+        self.listening.set()
+        self.ready.set()
+
+    def stop(self) -> None:
+        self.gone.set()
+        for thread in self.prober, *self.threads:
+            if thread.is_alive():
+                thread.join()
+
+    def hurry(self, seconds: float) -> None:
+        self.fast_until = time.monotonic() + seconds
+
+    def repeat(self, step: Callable[[Http], None]) -> None:
+        with contextlib.closing(Http(self.host)) as connection:
+            while not self.gone.is_set():
+                step(connection)
+                hurried = time.monotonic() < self.fast_until
+                pause = (FAST if hurried else SLOW) if step == self.write else (0.1 if hurried else 0.7)
+                self.gone.wait(self.random.uniform(0, 2 * pause))
+
+    def perform(self, connection: Http, kind: str, request: str, body: object = None, **fields: object) -> None:
+        began = time.monotonic()
+        method, path = request.split()
+        status, answer = connection.ask(method, "/v1/" + path, body)
+        if method == "GET" and status == 404:
+            status, answer = 200, {}
+        if status == 200 and method == "GET":
+            answer = ports(answer) if kind == "lookup" else answer.get("value")
+        outcome = "ok" if status == 200 else "failed" if status in NO_EFFECT else "unknown"
+        self.workload.history.record(kind, process=self.process, began=began, **fields, outcome=outcome, answer=answer)
+
+    def write(self, connection: Http) -> None:
+        with self.writing:
+            bank, number = self.workload.bank, next(self.workload.ids)
+            (kind,) = self.random.choices(
+                ["put", "overwrite", "delete", "add", "register", "deregister"], [12, 1, 2, 3, 1, 0.5]
+            )
+            if kind == "add":
+                self.perform(connection, "add", f"POST state/counters/counter{bank}/add", {"amount": 1}, bank=bank)
+            elif kind == "register":
+                service = {"name": f"service{bank}", "port": 1 + number % 65535}
+                self.perform(connection, "register", "POST agent/services", service, bank=bank, port=service["port"])
+            elif kind == "deregister":
+                self.perform(connection, "register", f"DELETE agent/services/service{bank}", bank=bank, port=None)
+            else:
+                if kind == "put" or not self.last_key:
+                    self.last_key = f"k{next(self.workload.keys[bank])}"
+                value = None if kind == "delete" else str(number)
+                request = f"{'PUT' if value else 'DELETE'} state/maps/map{bank}/{self.last_key}"
+                self.perform(
+                    connection, "write", request, value and {"value": value}, bank=bank, key=self.last_key, value=value
+                )
+
+    def read(self, connection: Http) -> None:
+        if self.workload.audited:
+            bank, keys = self.workload.audited
+            key = self.random.choice(keys or ["k0"])
+            self.perform(connection, "read", f"GET state/maps/map{bank}/{key}", bank=bank, key=key)
+            self.perform(connection, "lookup", f"GET services/service{bank}", bank=bank)
+
+    def call(self, connection: Http) -> None:
+        self.send(connection, "call", "members/" + self.random.choice(self.workload.applications))
+
+    def call_key(self, connection: Http) -> None:
+        self.send(connection, "call", "partitions")
+
+    def publish(self, connection: Http) -> None:
+        self.send(connection, "publish", "topics/news")
+
+    def send(self, connection: Http, kind: str, to: str) -> None:
+        number = next(self.workload.ids)
+        self.perform(connection, kind, f"POST {to}", {"value": str(number)}, id=number, to=to)
+
+    def follow(self, connection: Http) -> None:
+        """Keeps the last change of each key since the stream's start, or since its last gap."""
+        with contextlib.suppress(OSError, ValueError, http.client.HTTPException), contextlib.closing(connection):
+            connection.request("GET", "/v1/stream?kind=state&type=map")
+            for line in connection.getresponse():
+                if line.startswith((b"retry:", b"event: gap")):
+                    self.watch = {"since": time.monotonic(), "heard": {}}
+                elif line.startswith(b"data:") and "key" in (change := json.loads(line[5:])):
+                    self.watch["heard"].setdefault(change["collection"], {})[change["key"]] = change.get("value")
+        self.watch = {"since": None, "heard": {}}
+
+    def view(self, bank: int) -> Event:
+        """All that the process says about a bank and about the members."""
+        with contextlib.closing(Http(self.host)) as connection:
+            pages = [connection.get(first := f"/v1/state/maps/map{bank}?limit=1000")]
+            while cursor := pages[-1].get("next"):
+                pages.append(connection.get(f"{first}&cursor={quote(cursor)}"))
+            status, service = connection.ask("GET", f"/v1/services/service{bank}")
+            if status not in (200, 404):
+                raise Failure(f"{self.process} has no catalog: {service}")
+            members, watch = connection.get("/v1/members")["members"], self.watch
+            return {
+                "map": {entry["key"]: entry["value"] for page in pages for entry in page["entries"]},
+                "counter": connection.get(f"/v1/state/counters/counter{bank}")["value"],
+                "service": ports(service),
+                "alive": sorted(member["tags"].get("process", "") for member in members if member["status"] == "alive"),
+                "watched_since": watch["since"],
+                "heard": dict(watch["heard"].get(f"map{bank}", {})),
+            }
+
+
+def ports(answer: Any) -> dict[str, int]:
+    return {instance["member"]: instance["port"] for instance in answer.get("instances", [])}

@@ -1,0 +1,207 @@
+"""A pool of real processes, and what an operator can do with each."""
+
+import base64
+import itertools
+import os
+import random
+import signal
+import subprocess
+import threading
+from dataclasses import dataclass
+from pathlib import Path
+
+from builds import JAVA_ENVIRONMENT, JDK, Build
+from clients import Clients, Workload
+from history import History
+from hosts import Failure, Host, make_certificate, run, wait_until
+
+
+@dataclass(frozen=True)
+class Setup:
+    agents: int
+    applications: int
+    stores: bool
+    tls: bool
+    soak: bool  # One agent and one application are never stopped.
+
+    @property
+    def lone(self) -> bool:
+        return self.agents + self.applications == 1
+
+
+@dataclass(frozen=True)
+class Revision:
+    """What a rollout changes."""
+
+    build: Build
+    secrets: Path
+
+
+class Member:
+    """A name with its host and disk, and its latest process."""
+
+    id: str
+    revision: Revision
+    process: subprocess.Popen[bytes]
+    clients: Clients
+    reaper: threading.Thread
+
+    def __init__(self, name: str, application: bool, disk: Path) -> None:
+        self.name, self.application, self.disk = name, application, disk
+        self.host = Host()
+        self.starts = 0
+        disk.mkdir()
+
+
+class Pool:
+    def __init__(self, folder: Path, setup: Setup, build: Build, earlier: Build | None, chance: random.Random) -> None:
+        self.folder, self.setup, self.build, self.earlier, self.random = folder, setup, build, earlier, chance
+        self.history = History(folder / "history.jsonl")
+        self.workload = Workload(self.history)
+        self.numbers = itertools.count(1)
+        self.members: list[Member] = []
+        for application in [False] * setup.agents + [True] * setup.applications:
+            self.add(application)
+        self.voters = [] if setup.lone else [member.name for member in self.members if not member.application]
+        self.spared = [self.members[0], self.members[-1]] if setup.soak else []
+        self.secrets = self.new_secrets()
+
+    def new_secrets(self) -> Path:
+        folder = self.folder / f"secrets{next(self.numbers)}"
+        make_certificate(folder)
+        (folder / "key").write_bytes(base64.b64encode(self.random.randbytes(32)))
+        return folder
+
+    def add(self, application: bool) -> Member:
+        name = f"{'app' if application else 'agent'}{next(self.numbers)}"
+        self.members.append(Member(name, application, self.folder / name))
+        self.workload.applications = [member.name for member in self.members if member.application]
+        return self.members[-1]
+
+    def remove(self, member: Member) -> None:
+        self.members.remove(member)
+        self.workload.applications = [each.name for each in self.members if each.application]
+        member.host.remove()
+
+    def victims(self) -> list[Member]:
+        """The members that may be stopped, in random order."""
+        members = [member for member in self.members if member not in self.spared]
+        return self.random.sample(members, len(members))
+
+    def start(self, member: Member, revision: Revision) -> None:
+        member.starts += 1
+        member.id, member.revision = f"{member.name}.{member.starts}", revision
+        variables = {
+            "PROCESS": member.id,
+            "HISTORY": str(self.history.file),
+            "HEARSAY_NAME": member.name,
+            "HEARSAY_TAGS_PROCESS": member.id,
+            "HEARSAY_ADVERTISE": member.host.address,
+            "HEARSAY_SEEDS": ",".join(other.host.address for other in self.members if other != member),
+            "HEARSAY_VOTERS": ",".join(self.voters),
+            "HEARSAY_ENCRYPT": "" if self.setup.tls else (revision.secrets / "key").read_text(),
+        }
+        environment = {**os.environ, **JAVA_ENVIRONMENT, **{name: value for name, value in variables.items() if value}}
+        command = self.application_command(revision) if member.application else self.agent_command(revision)
+        if revision.build == self.earlier and self.workload.audited:
+            # On a busy machine, release 0.4 stops waiting for a running pool, and is ready without the state.
+            command.append("--hearsay.join-timeout=2m" if member.application else "-join-wait=2m")
+        self.history.record(
+            "start",
+            process=member.id,
+            name=member.name,
+            application=member.application,
+            store=self.setup.stores,
+            earlier=revision.build != self.build,
+        )
+        with open(self.folder / f"{member.id}.log", "w") as log:
+            print(*command, variables, file=log, flush=True)
+            member.process = subprocess.Popen(
+                member.host.enter + command,
+                env=environment,
+                cwd=member.disk,
+                stdin=subprocess.DEVNULL,
+                stdout=log,
+                stderr=log,
+            )
+        member.clients = Clients(self.workload, member.id, member.host, member.application, self.random.random())
+        member.clients.prober.start()
+        member.reaper = threading.Thread(target=self.reap, args=[member], daemon=True)
+        member.reaper.start()
+
+    def agent_command(self, revision: Revision) -> list[str]:
+        command = [*revision.build.agent(), "agent", "-environment", f"-leave-on-terminate={self.toss()}"]
+        if self.setup.stores:
+            command += ["-data-dir=.", "-state-file=state", f"-state-sync={self.toss()}"]
+        if self.setup.tls:
+            command += [
+                f"-tls-cert={revision.secrets}/tls.crt",
+                f"-tls-key={revision.secrets}/tls.key",
+                f"-tls-ca={revision.secrets}/ca.crt",
+                "-tls-peers=member.test",
+            ]
+        return command
+
+    def application_command(self, revision: Revision) -> list[str]:
+        command = [*revision.build.application(), f"--hearsay.drain={self.random.choice([0, 1])}"]
+        if self.setup.stores:
+            command += ["--hearsay.state.file=state", f"--hearsay.state.sync={self.toss()}"]
+        if self.setup.tls:
+            bundle = "--spring.ssl.bundle.pem.pool"
+            command += [
+                f"{bundle}.keystore.certificate=file:{revision.secrets}/tls.crt",
+                f"{bundle}.keystore.private-key=file:{revision.secrets}/tls.key",
+                f"{bundle}.truststore.certificate=file:{revision.secrets}/ca.crt",
+                "--hearsay.tls.bundle=pool",
+                "--hearsay.tls.peers=member.test",
+            ]
+        return command
+
+    def toss(self) -> str:
+        return self.random.choice(["true", "false"])
+
+    def reap(self, member: Member) -> None:
+        code = member.process.wait()
+        member.clients.stop()
+        self.history.record("exit", process=member.id, code=code)
+
+    def await_ready(self, member: Member) -> None:
+        wait_until(f"{member.id} is ready", lambda: member.clients.ready.is_set() or member.clients.gone.is_set())
+        if member.clients.gone.is_set():
+            raise Failure(f"{member.id} has exited with {member.process.returncode}")
+
+    def send(self, member: Member, sign: signal.Signals) -> None:
+        self.history.record("signal", process=member.id, signal=sign.name)
+        member.process.send_signal(sign)
+
+    def stop(self, members: list[Member], sign: signal.Signals) -> None:
+        if self.random.random() < 0.6:
+            for member in members:
+                member.clients.hurry(4)
+            members[0].clients.gone.wait(0.7)
+        for member in members:
+            self.send(member, sign)
+        wait_until(f"{sign.name} ends {[m.id for m in members]}", lambda: not any(m.reaper.is_alive() for m in members))
+
+    def measure(self, member: Member) -> None:
+        """Records what the process holds. The histogram counts live objects only."""
+        pid = member.process.pid
+        histogram = run(JDK / "bin/jcmd", "-J-XX:TieredStopAtLevel=1", "-J-XX:-UsePerfData", pid, "GC.class_histogram")
+        self.history.record(
+            "usage",
+            process=member.id,
+            heap_kib=int(histogram.split()[-1]) // 1024,
+            threads=len(os.listdir(f"/proc/{pid}/task")),
+            descriptors=len(os.listdir(f"/proc/{pid}/fd")),
+            store_kib=(member.disk / "state").stat().st_size // 1024,
+        )
+
+    def close(self) -> None:
+        self.history.record("end")
+        for member in list(self.members):
+            if member.starts:
+                member.process.kill()
+                member.reaper.join()
+                if member in self.spared:
+                    Path(f"/tmp/.java_pid{member.process.pid}").unlink(missing_ok=True)  # The socket for jcmd.
+            self.remove(member)
