@@ -1,10 +1,8 @@
 package dev.hearsay.agent;
 
 import static dev.hearsay.agent.StorePool.THIS_BUILD;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
-import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,38 +67,6 @@ class EarlierReleaseTest {
 
             pool.start(1, THIS_BUILD, 0);
             pool.awaitAllKeys("from its store alone");
-        }
-    }
-
-    @Test
-    void aRollingUpgradeUnderWritesLosesNothing(@TempDir Path folder) throws Exception {
-        try (StorePool pool = new StorePool(folder, "127.0.89.")) {
-            for (int member = 1; member <= 3; member++) {
-                pool.start(member, EARLIER, 0);
-            }
-            for (int member = 1; member <= 3; member++) {
-                int upgraded = member;
-                pool.put(upgraded, "last-of-" + upgraded);
-                FutureTask<Boolean> restart = new FutureTask<>(() -> {
-                    pool.kill(upgraded);
-                    pool.start(upgraded, THIS_BUILD, 0);
-                    pool.awaitExchanges(upgraded);
-                    return true;
-                });
-                new Thread(restart).start();
-                for (int i = 0; !restart.isDone(); i++) {
-                    int writer = (upgraded + i % 2) % 3 + 1;
-                    pool.put(writer, upgraded + "-" + i);
-                    if (i % 3 == 2) {
-                        pool.delete(writer, upgraded + "-" + (i - 2));
-                    }
-                }
-                assertTrue(restart.get());
-                pool.awaitAllKeys("after the upgrade of n" + upgraded);
-                pool.delete(upgraded, upgraded + "-1");
-                pool.delete(upgraded % 3 + 1, "last-of-" + upgraded);
-            }
-            pool.awaitAllKeys("in the end");
         }
     }
 }

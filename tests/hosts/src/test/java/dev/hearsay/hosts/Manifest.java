@@ -77,10 +77,6 @@ record Manifest(List<HasMetadata> objects) {
         return new Manifest(objects);
     }
 
-    static Manifest plain(String file) throws IOException {
-        return parse(Files.readString(PLAIN.resolve(file)));
-    }
-
     /** The lines that the manual gives an application's container. */
     static Container documentedContainer() throws IOException {
         return YAML.readValue(documented(0), Container.class);

@@ -97,7 +97,6 @@ final class PodNetwork implements AutoCloseable {
                 case "metadata.name" -> name;
                 case "metadata.namespace" -> namespace;
                 case "status.podIP" -> address;
-                case "metadata.labels['topology.kubernetes.io/zone']" -> "north";
                 default -> throw new AssertionError("unknown field in " + variable);
             };
         }

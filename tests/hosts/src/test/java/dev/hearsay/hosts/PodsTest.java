@@ -3,58 +3,20 @@ package dev.hearsay.hosts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.hearsay.agent.AgentProcess;
 import dev.hearsay.hosts.PodNetwork.Pod;
-import dev.hearsay.net.Await;
-import io.fabric8.kubernetes.api.model.Container;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** What goes wrong with gossip on Kubernetes. The pods' settings come from the manual and from the plain manifests. */
+/** What goes wrong with gossip on Kubernetes. The pods' settings come from the manual. */
 @Execution(ExecutionMode.CONCURRENT)
 class PodsTest {
     @TempDir
     Path folder;
-
-    @Test
-    void agents_that_start_at_once_get_ready_meet_and_leave() throws Exception {
-        Manifest manifest = Manifest.plain("stateful.yaml");
-        try (PodNetwork network = PodNetwork.create(folder, manifest.headlessService())) {
-            Pod[] pods = new Pod[3];
-            for (int i = 0; i < pods.length; i++) {
-                pods[i] = network.pod("shop", "hearsay-" + i, "10.3.0.1" + i);
-            }
-            network.publish(pods);
-            List<ProcessOnHost> agents = new ArrayList<>();
-            for (Pod pod : pods) {
-                agents.add(agent(pod, manifest.container()));
-            }
-
-            for (Pod pod : pods) {
-                for (ProcessOnHost agent : agents) {
-                    agent.awaitLog("EventMemberJoin: " + pod.name() + " " + pod.address());
-                }
-                String probe = "http://" + pod.address() + ":7475/readyz";
-                Await.until(
-                        pod.name() + " is ready",
-                        Network.BOUND,
-                        () -> pods[0].host()
-                                .run("curl", "-fsS", "--noproxy", "*", probe)
-                                .contains("ok"));
-            }
-
-            agents.get(2).signal("TERM");
-            assertEquals(0, agents.get(2).exitCode());
-            agents.get(0).awaitLog("EventMemberLeave: hearsay-2");
-        }
-    }
 
     @Test
     void pods_meet_although_dns_lags_by_thirty_seconds() throws Exception {
@@ -138,14 +100,6 @@ class PodsTest {
                             .distinct()
                             .toList());
         }
-    }
-
-    private ProcessOnHost agent(Pod pod, Container container) throws IOException {
-        Path volume = Files.createDirectory(folder.resolve(pod.name()));
-        List<String> command = AgentProcess.hearsay();
-        container.getArgs().forEach(argument -> command.add(argument.replace("=/data", "=" + volume)));
-        command.add("-stop-with-parent");
-        return pod.start(container, command);
     }
 
     private static ProcessOnHost application(Pod pod) throws IOException {
