@@ -1,4 +1,5 @@
 # what it wrote alone has not spread at its first join
+# needs: degrade
 name: lossy-seed-delays-lone-writes
 seed: 1700430297
 duration: 1028s

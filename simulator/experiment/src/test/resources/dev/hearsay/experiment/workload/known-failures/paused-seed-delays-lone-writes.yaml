@@ -1,4 +1,5 @@
 # what it wrote alone has not spread at its first join
+# needs: pause
 name: paused-seed-delays-lone-writes
 seed: 1006423424
 duration: 2304s

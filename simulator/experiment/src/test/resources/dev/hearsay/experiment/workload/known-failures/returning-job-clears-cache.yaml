@@ -1,4 +1,5 @@
 # a calm cache has lost a row that nobody changed
+# needs: job
 name: returning-job-clears-cache
 seed: 38987755
 duration: 1409s
