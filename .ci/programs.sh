@@ -16,6 +16,7 @@ from_conda=(prometheus helm consul traefik nomad ipfs node)
 
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/hearsay-ci
 conda=$cache/conda
+kubernetes=$cache/kubernetes
 python=$cache/safetensors/bin/python
 # Debian leaves sbin off an ordinary user's PATH.
 PATH=$conda/bin:$PATH:/usr/sbin

@@ -31,6 +31,8 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+          # The system tests build the last release from its commit.
+          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -44,6 +46,7 @@ jobs:
           init-shell: none
       - run: .ci/install
       - run: SECOND_JDK="$JAVA_HOME_25_X64" .ci/check
+      - run: .ci/system
       - uses: actions/upload-artifact@v5
         if: failure()
         with:
@@ -51,4 +54,5 @@ jobs:
           path: |
             **/target/*-reports
             target/findings
+            target/system
             tests/browser/target/pictures
