@@ -11,9 +11,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
@@ -52,12 +56,14 @@ public final class JdbcSeeds implements SeedSource {
     private static final String IS_OLD = "seen_at < CURRENT_TIMESTAMP - INTERVAL '5' MINUTE";
     private static final String RENEW =
             "UPDATE hearsay_seeds SET member_name = ?, seen_at = CURRENT_TIMESTAMP(3) WHERE pool = ? AND address = ?";
+    private static final String RENEW_OWN = RENEW + " AND member_name = ?";
+    private static final String OWNER = "SELECT member_name FROM hearsay_seeds WHERE pool = ? AND address = ?";
     private static final String INSERT =
             "INSERT INTO hearsay_seeds (member_name, pool, address, seen_at) VALUES (?, ?, ?, CURRENT_TIMESTAMP(3))";
     private static final String DELETE = "DELETE FROM hearsay_seeds WHERE member_name = ? AND pool = ? AND address = ?";
     private static final String DELETE_OLD = "DELETE FROM hearsay_seeds WHERE pool = ? AND " + IS_OLD;
     private static final String READ = "SELECT address, " + IS_OLD
-            + ", member_name FROM hearsay_seeds WHERE pool = ? ORDER BY seen_at DESC LIMIT " + MAX_ROWS;
+            + ", member_name, seen_at FROM hearsay_seeds WHERE pool = ? ORDER BY seen_at DESC LIMIT " + MAX_ROWS;
 
     /** The starter's default name of a member: its application's name with a random suffix. */
     private static final Pattern INSTANCE = Pattern.compile("(.+)-[0-9a-f]{8}");
@@ -77,6 +83,11 @@ public final class JdbcSeeds implements SeedSource {
 
     /** The addresses of the last answer that instances of this member's application have renewed lately. */
     private volatile Set<String> siblings = Set.of();
+
+    /** When each row of the last answer was written. */
+    private Map<String, Instant> seenAt = Map.of();
+
+    private volatile Map<String, String> renewals = Map.of();
 
     private interface Work {
         void run(Connection connection) throws SQLException;
@@ -108,9 +119,10 @@ public final class JdbcSeeds implements SeedSource {
         Long since = workingSince;
         workingSince = null;
         List<String> seeds = new ArrayList<>();
+        Map<String, String> renewed = new HashMap<>();
         withConnection(connection -> {
-            announce(connection, self);
-            boolean anyOld = read(connection, seeds, application(self.name()));
+            announce(connection, self, renewed);
+            boolean anyOld = read(connection, seeds, renewed, application(self.name()));
             if (seeds.size() < MAX_ROWS && !seeds.contains(announced)) {
                 throw new SQLException(
                         "the row that was just written is missing: read from the primary, not a replica");
@@ -121,7 +133,13 @@ public final class JdbcSeeds implements SeedSource {
             }
         });
         workingSince = since == null ? nanoTime.getAsLong() : since;
+        renewals = Map.copyOf(renewed);
         return List.copyOf(seeds);
+    }
+
+    @Override
+    public Map<String, String> renewals() {
+        return renewals;
     }
 
     @Override
@@ -144,10 +162,33 @@ public final class JdbcSeeds implements SeedSource {
         return !siblings.contains(requireNonNull(seed, "seed is null"));
     }
 
-    private void announce(Connection connection, ClusterMember self) throws SQLException {
+    private void announce(Connection connection, ClusterMember self, Map<String, String> renewed) throws SQLException {
         String address = Address.of(
                         self.address().getAddress().getAddress(), self.address().getPort())
                 .toString();
+        if (update(connection, RENEW_OWN, self.name(), pool, address, self.name()) == 0) {
+            // At the first call, the row may be that of the address's former process.
+            if (address.equals(announced)) {
+                owner(connection, address)
+                        .filter(name -> !name.equals(self.name()))
+                        .ifPresent(name -> renewed.put(address, name));
+            }
+            takeRow(connection, self, address);
+        }
+        if (announced != null && !announced.equals(address)) {
+            update(connection, DELETE, self.name(), pool, announced);
+        }
+        announced = address;
+    }
+
+    private Optional<String> owner(Connection connection, String address) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(OWNER);
+                ResultSet row = bind(statement, pool, address).executeQuery()) {
+            return row.next() ? Optional.of(row.getString(1)) : Optional.empty();
+        }
+    }
+
+    private void takeRow(Connection connection, ClusterMember self, String address) throws SQLException {
         if (update(connection, RENEW, self.name(), pool, address) == 0) {
             try {
                 update(connection, INSERT, self.name(), pool, address);
@@ -159,29 +200,34 @@ public final class JdbcSeeds implements SeedSource {
                 }
             }
         }
-        if (announced != null && !announced.equals(address)) {
-            update(connection, DELETE, self.name(), pool, announced);
-        }
-        announced = address;
     }
 
     /** Adds the newest addresses to the list, and returns whether any is old. */
-    private boolean read(Connection connection, List<String> addresses, String application) throws SQLException {
+    private boolean read(Connection connection, List<String> addresses, Map<String, String> renewed, String application)
+            throws SQLException {
         Set<String> same = new HashSet<>();
+        Map<String, Instant> times = new HashMap<>();
         boolean anyOld = false;
         try (PreparedStatement statement = connection.prepareStatement(READ);
                 ResultSet rows = bind(statement, pool).executeQuery()) {
             while (rows.next()) {
-                addresses.add(rows.getString(1));
+                String address = rows.getString(1);
+                Instant time = rows.getTimestamp(4).toInstant();
+                addresses.add(address);
+                times.put(address, time);
+                if (!address.equals(announced) && !time.equals(seenAt.getOrDefault(address, time))) {
+                    renewed.put(address, rows.getString(3));
+                }
                 anyOld |= rows.getBoolean(2);
                 if (!rows.getBoolean(2)
                         && !application.isEmpty()
                         && application.equals(application(rows.getString(3)))) {
-                    same.add(rows.getString(1));
+                    same.add(address);
                 }
             }
         }
         siblings = same;
+        seenAt = times;
         return anyOld;
     }
 

@@ -14,6 +14,7 @@ import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.h2.jdbcx.JdbcDataSource;
@@ -120,6 +121,21 @@ class JdbcSeedsTest {
         sql("UPDATE hearsay_seeds SET member_name = 'successor'");
         table.withdraw(self);
         assertEquals(1, sql("SELECT COUNT(*) FROM hearsay_seeds"));
+    }
+
+    @Test
+    void renewalsNameWhoHasWrittenSinceTheLastCallButNoPredecessor() throws SQLException {
+        row(address(self), 1);
+        row("127.0.0.1:1", 1);
+        row("127.0.0.1:2", 1);
+        table.seeds(self);
+        assertEquals(Map.of(), table.renewals());
+        sql(
+                "UPDATE hearsay_seeds SET member_name = 'rival', seen_at = CURRENT_TIMESTAMP WHERE address <> '127.0.0.1:2'");
+        table.seeds(self);
+        assertEquals(Map.of(address(self), "rival", "127.0.0.1:1", "rival"), table.renewals());
+        table.seeds(self);
+        assertEquals(Map.of(), table.renewals());
     }
 
     private List<String> afterMinutes(int minutes) throws SQLException {

@@ -1,6 +1,7 @@
 package dev.hearsay.api;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds seeds where members have neither fixed addresses nor a name in DNS. A source is a hint: it never decides who is
@@ -39,5 +40,14 @@ public interface SeedSource {
      */
     default boolean mayBeForeign(String seed) {
         return requiresEncryption();
+    }
+
+    /**
+     * Returns the seeds that other members have announced again between the last two calls, each with that member's name.
+     * It has this member's own address if another one has announced it. Such members are alive, so the node reports
+     * {@code pool_split} sooner if they do not join. The node calls it right after {@link #seeds}, on the same thread.
+     */
+    default Map<String, String> renewals() {
+        return Map.of();
     }
 }

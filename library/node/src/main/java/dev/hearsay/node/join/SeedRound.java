@@ -59,6 +59,7 @@ final class SeedRound {
 
     /** A refusal by another pool's member says nothing about this node's pool. */
     private void onTried(SourceCaller source, List<SeedOutcome> outcomes) {
+        source.onTried(outcomes);
         collect(outcomes.stream()
                 .map(each -> each.kind().refused()
                                 && source.source().mayBeForeign(each.result().seed())

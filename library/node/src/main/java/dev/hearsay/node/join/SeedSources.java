@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
-/** A node's seed sources, and the condition that reports their failures. On the loop, unless stated otherwise. */
+/** A node's seed sources, and the conditions that follow from their answers. On the loop, unless stated otherwise. */
 final class SeedSources {
     /** An announcement that stays costs a newcomer one attempt, so a leave does not wait long. */
     private static final Duration WITHDRAWAL = Duration.ofSeconds(1);
@@ -67,6 +67,28 @@ final class SeedSources {
     }
 
     private void report() {
+        reportFailures();
+        reportSplit();
+    }
+
+    private void reportSplit() {
+        String detail = callers.stream()
+                .filter(caller -> !caller.outsiders().isEmpty())
+                .map(caller ->
+                        caller.name() + " lists members that do not join: " + String.join(", ", caller.outsiders()))
+                .collect(Collectors.joining("; "));
+        if (detail.isEmpty()) {
+            loop.conditions().clear(ConditionKind.POOL_SPLIT);
+        } else {
+            loop.conditions()
+                    .raise(
+                            ConditionKind.POOL_SPLIT,
+                            detail,
+                            "let each member advertise an address that the others reach. Give separate applications each its own label (hearsay.label), and remove members that are gone from the source");
+        }
+    }
+
+    private void reportFailures() {
         String detail = callers.stream()
                 .filter(caller -> !caller.failure().isEmpty())
                 .map(caller -> "gets no seeds from " + caller.name() + " (" + caller.failure() + ")")

@@ -6,9 +6,13 @@ import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.SeedSource;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
+import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.node.text.Durations;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +35,7 @@ final class SourceCaller {
     private final SourceRunner runner;
     private final int port;
     private final Consumer<SourceCaller> onOutcome;
+    private final SplitWatch split = new SplitWatch();
 
     /** Completes when the latest call has returned. */
     private CompletableFuture<Void> returned = CompletableFuture.completedFuture(null);
@@ -41,6 +46,7 @@ final class SourceCaller {
     private Runnable interrupt = () -> {};
     private @Nullable List<Seed> answer;
     private String failure = "";
+    private Map<String, String> renewals = Collections.emptyMap();
 
     SourceCaller(SeedSource source, NodeLoop loop, SourceRunner runner, int port, Consumer<SourceCaller> onOutcome) {
         this.source = source;
@@ -69,6 +75,21 @@ final class SourceCaller {
         return failure;
     }
 
+    /** Takes what the seeds of the last answer have said. */
+    void onTried(List<SeedOutcome> outcomes) {
+        if (failure.isEmpty()) {
+            split.onRound(outcomes, renewals, loop.nanoTime());
+            // Rounds may overlap, and a renewal must count only once.
+            renewals = Collections.emptyMap();
+            onOutcome.accept(this);
+        }
+    }
+
+    /** Describes the members that stay listed and do not join. */
+    List<String> outsiders() {
+        return split.outsiders();
+    }
+
     /** Calls the source, unless a call is running. Completes on the loop, by that call's deadline. */
     CompletableFuture<Void> refresh() {
         if (returned.isDone()) {
@@ -92,8 +113,10 @@ final class SourceCaller {
     private Runnable call(ClusterMember self) {
         try {
             List<Seed> found = Seed.parse(requireNonNull(source.seeds(self), "it has returned null"), port);
+            Map<String, String> renewed = new TreeMap<>(source.renewals());
             return () -> {
                 answer = found;
+                renewals = renewed;
                 settle("");
             };
         } catch (Exception | Error e) {
@@ -112,6 +135,9 @@ final class SourceCaller {
     private void settle(String problem) {
         if (!settled.isDone()) {
             failure = problem;
+            if (!problem.isEmpty()) {
+                split.reset();
+            }
             onOutcome.accept(this);
             settled.complete(null);
         }

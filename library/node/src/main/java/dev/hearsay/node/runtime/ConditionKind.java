@@ -8,6 +8,7 @@ public enum ConditionKind {
     KEY_REFUSED,
     JOIN_REFUSED,
     CUT_OFF,
+    POOL_SPLIT,
     ADDRESS_LOST,
     UNREACHABLE,
     NO_UDP,
