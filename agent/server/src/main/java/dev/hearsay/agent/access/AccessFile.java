@@ -53,7 +53,8 @@ public final class AccessFile {
                 try {
                     file.add(place, lines.get(i).replaceFirst("(^|\\s)#.*", "").strip());
                 } catch (IllegalArgumentException e) {
-                    file.mistakes.add(place + e.getMessage());
+                    boolean hidden = lines.get(i).indexOf('\u00A0') >= 0;
+                    file.mistakes.add(place + e.getMessage() + (hidden ? ". Replace its no-break spaces" : ""));
                 }
             }
         } catch (NoSuchFileException e) {
