@@ -84,7 +84,7 @@ public final class SharedState {
         partners = new Partners(node, membership, config.peerBytesPerSecond());
         time = new PoolTime(self, context, partners);
         merging = new Merging(context, quarantine);
-        sending = new Sending(node, config.bytesPerSecond());
+        sending = new Sending(node, config.bytesPerSecond(), table);
         requested = new RequestedEntries(context, sending);
         spreading = new Spreading(
                 context, partners, sending, requested, node.config().forwardDelayNanos());
@@ -245,6 +245,13 @@ public final class SharedState {
             }
         }
         exchange.arrived(entry.hash(), now, out);
+    }
+
+    /** Merges an entry that has come outside of gossip. Returns false if this node has to refuse it. */
+    public boolean merge(Entry entry, long now, Outbox out) {
+        int refusals = merging.refusals();
+        receive(entry, StateFrame.Pushed.OLD - 1, now, out);
+        return merging.refusals() == refusals;
     }
 
     private void hearClock(Member member, StateFrame.Settled theirs, long now, Outbox out) {
@@ -421,6 +428,11 @@ public final class SharedState {
         return table.snapshot();
     }
 
+    /** Returns an even sample of at most so many entries. */
+    public List<Entry> sample(int most) {
+        return table.sample(most);
+    }
+
     /** Returns the pool's time, in milliseconds since 1970. */
     public long wallMillis(long now) {
         return clock.wallMillis(now);
@@ -439,6 +451,11 @@ public final class SharedState {
     /** Returns how far this machine's clock is ahead of at least half of the members'; 0 within the allowed skew. */
     public long clockOffsetMillis() {
         return time.offsetMillis();
+    }
+
+    /** Like {@link #clockOffsetMillis}, for an error of seconds that is within the skew, and so is not corrected. */
+    public long smallClockErrorMillis() {
+        return time.smallErrorMillis();
     }
 
     /** Returns how many tombstones are dated in the future, and cannot be dropped before then. */

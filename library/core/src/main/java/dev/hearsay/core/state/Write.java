@@ -35,6 +35,9 @@ public sealed interface Write {
     /** Empties a register of all values that this node knows of. */
     record RegisterClear(String register) implements Write {}
 
+    /** Deletes one version, unless it has been replaced. Every later version wins, wherever it was written. */
+    record Delete(Entry version) implements Write {}
+
     /**
      * Writes entries of a backup again, as {@link RestorePlan} decides. They are valid and within the limits, and include all values of
      * their registers.

@@ -62,6 +62,18 @@ public final class StateCodec {
 
     private StateCodec() {}
 
+    /** Returns one entry as a frame has it, for messages that are no frames. */
+    public static byte[] encode(Entry entry) {
+        byte[] bytes = new byte[size(entry)];
+        entry(entry, null, new RawWriter(bytes, 0));
+        return bytes;
+    }
+
+    /** Reads the entry that begins at that index. */
+    public static Entry decode(byte[] bytes, int from) throws WireException {
+        return entry(new StateReader(bytes, from, bytes.length, new RepeatedText()), null);
+    }
+
     // ---- writing
 
     static void write(StateFrame frame, RawWriter out) {

@@ -69,7 +69,15 @@ class StateTransferTest {
                 .size();
         long copies = figure(1, "copies");
 
-        clusters.heal().await(clusters.cluster(1).state().caughtUp("n0"), MINUTE);
+        clusters.heal()
+                .await(
+                        () -> clusters.cluster(1)
+                                .member("n0")
+                                .orElseThrow()
+                                .status()
+                                .live(),
+                        MINUTE);
+        clusters.await(clusters.cluster(1).state().caughtUp("n0"), MINUTE);
 
         assertEquals(300, before);
         assertEquals(400, map(1).size());

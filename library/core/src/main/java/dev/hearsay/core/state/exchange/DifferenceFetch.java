@@ -5,6 +5,7 @@ import dev.hearsay.core.Outbox;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -174,7 +175,12 @@ final class DifferenceFetch extends Fetch {
         List<Entry> entries = new ArrayList<>(toGive);
         entries.removeIf(entry -> !table.contains(entry.hash()));
         if (entries.size() > PACKET_HASHES) {
-            context.offers().offer(with.address(), entries, packs, out);
+            context.offers()
+                    .offer(
+                            with.address(),
+                            Chunks.first(entries, context.spreading().chunkBytes(now)),
+                            packs,
+                            out);
         } else if (!entries.isEmpty()) {
             entries.removeIf(entry -> !context.merging().sound(entry, out));
             context.spreading().sendTo(with, entries, now, out);

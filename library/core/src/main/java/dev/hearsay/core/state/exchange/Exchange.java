@@ -270,6 +270,7 @@ public final class Exchange {
         close();
         context.unreplicated().confirmCheckpoint();
         theirs = summary.settled();
+        context.time().onAnswer(running.with.name(), theirs.wallMillis(), begunAt, now);
         Inspection waiting = inspection;
         caughtUp(running, now, out);
         if (waiting != null) {
@@ -303,6 +304,7 @@ public final class Exchange {
             return;
         }
         theirs = cells.settled();
+        context.time().onAnswer(running.with.name(), theirs.wallMillis(), begunAt, now);
         StateTable table = context.state().table();
         boolean none = cells.cells().isEmpty();
         Sketch.Difference difference = none ? null : running.decode(cells);

@@ -87,7 +87,7 @@ final class ExchangePace {
         if (now - hintedUntil >= 0) {
             return false;
         }
-        if (table.sum() != comparedSum || unreplicated.size() > 0 || !time.agreed()) {
+        if (table.sum() != comparedSum || unreplicated.size() > 0 || time.wantsReadings()) {
             pause = 0;
         }
         return equal && pause > interval && (!used || now - begunAt < pause);

@@ -78,13 +78,13 @@ public final class Responder {
     public void onRequest(long stream, StateFrame frame, long now, Outbox out) {
         if (frame instanceof StateFrame.Want want) {
             List<Entry> found = table.findAll(want.hashes());
-            List<Entry> first = context.merging().soundChunk(found, out);
+            List<Entry> first = chunk(found, now, out);
             handoff.onFetched(now);
             reply(stream, first, first.size() < found.size(), want.packed(), now, out);
         } else if (frame instanceof StateFrame.FetchAll all) {
             NavigableMap<EntryId, Entry> rest =
                     all.after() == null ? table.entries() : table.entries().tailMap(all.after(), false);
-            List<Entry> chunk = context.merging().soundChunk(rest.values(), out);
+            List<Entry> chunk = chunk(rest.values(), now, out);
             boolean more = !chunk.isEmpty()
                     && table.entries().higherKey(chunk.get(chunk.size() - 1).id()) != null;
             handoff.onFetched(now);
@@ -100,6 +100,11 @@ public final class Responder {
         } else {
             context.state().counters().count(Counter.STATE_STRANGERS);
         }
+    }
+
+    private List<Entry> chunk(Iterable<Entry> entries, long now, Outbox out) {
+        return context.merging()
+                .soundChunk(Chunks.first(entries, context.spreading().chunkBytes(now)), out);
     }
 
     private void onOffer(long stream, List<Entry> entries, int hops, long now, Outbox out) {

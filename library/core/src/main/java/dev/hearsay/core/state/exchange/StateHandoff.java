@@ -8,7 +8,6 @@ import dev.hearsay.core.membership.MemberState;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.merge.Merging;
 import dev.hearsay.core.state.merge.UnreplicatedWrites;
 import dev.hearsay.core.state.spread.Partners;
@@ -210,7 +209,7 @@ public final class StateHandoff {
         if (heir == null) {
             return;
         }
-        List<Entry> chunk = Chunks.first(lacking);
+        List<Entry> chunk = merging.firstChunk(lacking);
         chunk.forEach(entry -> lacking.remove());
         // A version that was replaced meanwhile is handed off as its successor.
         List<Entry> latest = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.hearsay.core.state.Entry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToLongFunction;
 
 /** Splits entries into chunks for a stream. */
 public final class Chunks {
@@ -19,10 +20,14 @@ public final class Chunks {
 
     /** Returns the first chunk for another size than the usual one. */
     public static List<Entry> first(Iterable<Entry> entries, long mostBytes) {
+        return first(entries, mostBytes, Entry::bytes);
+    }
+
+    static List<Entry> first(Iterable<Entry> entries, long mostBytes, ToLongFunction<Entry> size) {
         List<Entry> chunk = new ArrayList<>();
         long bytes = 0;
         for (Entry entry : entries) {
-            bytes += entry.bytes();
+            bytes += size.applyAsLong(entry);
             if (bytes > mostBytes && !chunk.isEmpty()) {
                 return chunk;
             }

@@ -59,6 +59,11 @@ public final class DeltaMutator {
             List<Entry> entries = deletions(id, context.replica());
             entries.add(value(id, set.value(), set.ttlMillis()));
             return entries;
+        } else if (write instanceof Write.Delete delete) {
+            Entry version = delete.version();
+            return version.holds(wallMillis) && context.table().contains(version.hash())
+                    ? List.of(end(version))
+                    : List.of();
         } else if (write instanceof Write.Restore restore) {
             return restored(RestorePlan.of(context.table().entries(), restore, wallMillis));
         }
@@ -123,6 +128,11 @@ public final class DeltaMutator {
     public static void check(Write.MapPut put, StateConfig config) {
         id(StateKind.MAP, put.map(), put.key(), 0);
         checkValue(put.value(), put.ttlMillis(), config);
+    }
+
+    /** Throws {@link IllegalArgumentException} if no collection can have that name. Any thread. */
+    public static void checkName(int kind, String collection) {
+        id(kind, collection, Bytes.EMPTY, 0);
     }
 
     private static void checkValue(Bytes value, long ttlMillis, StateConfig config) {

@@ -239,9 +239,14 @@ public final class Merging {
         return false;
     }
 
+    /** Returns the leading entries that fit into a chunk, leaving room for their {@link RegisterHeads}. */
+    public List<Entry> firstChunk(Iterable<Entry> entries) {
+        return new RegisterHeads(table).firstChunk(entries, Chunks.BYTES);
+    }
+
     /** Returns the first chunk of these entries of the table, without those that are not {@link #sound}. */
     public List<Entry> soundChunk(Iterable<Entry> entries, Outbox out) {
-        List<Entry> chunk = Chunks.first(entries);
+        List<Entry> chunk = firstChunk(entries);
         chunk.removeIf(entry -> !sound(entry, out));
         return chunk;
     }

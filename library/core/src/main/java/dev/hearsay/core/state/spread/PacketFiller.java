@@ -40,6 +40,12 @@ final class PacketFiller {
             return new StateFrame.News(List.copyOf(entries), announced, large);
         }
 
+        private void tell(@Nullable HotEntry entry) {
+            if (entry != null) {
+                told.add(entry);
+            }
+        }
+
         List<HotEntry> told() {
             return told;
         }
@@ -49,16 +55,22 @@ final class PacketFiller {
         return packets;
     }
 
-    void push(Entry entry, int hops, int bytes) {
-        push(entry, hops, bytes, null);
-    }
-
-    void push(Entry entry, int hops, int bytes, @Nullable HotEntry told) {
+    /** Puts an entry and its companions into one packet. {@code bytes} is the size of them all. */
+    void push(Entry entry, List<Entry> companions, int hops, int bytes, @Nullable HotEntry told) {
         if (bytes > most) {
             announce(entry, bytes, told);
-            return;
+        } else if (!companions.isEmpty()
+                && !packets.isEmpty()
+                && last().entries.stream().anyMatch(pushed -> pushed.entry().equals(entry))) {
+            // It has come as the companion of another.
+            last().tell(told);
+        } else {
+            Packet packet = packet(bytes, told);
+            packet.entries.add(new StateFrame.Pushed(entry, hops));
+            for (int i = 0; i < companions.size(); i++) {
+                packet.entries.add(new StateFrame.Pushed(companions.get(i), hops));
+            }
         }
-        packet(bytes, told).entries.add(new StateFrame.Pushed(entry, hops));
     }
 
     void announce(Entry entry, int bytes, @Nullable HotEntry told) {
@@ -81,10 +93,11 @@ final class PacketFiller {
             left = room;
         }
         left -= bytes;
-        Packet packet = packets.get(packets.size() - 1);
-        if (told != null) {
-            packet.told.add(told);
-        }
-        return packet;
+        last().tell(told);
+        return last();
+    }
+
+    private Packet last() {
+        return packets.get(packets.size() - 1);
     }
 }

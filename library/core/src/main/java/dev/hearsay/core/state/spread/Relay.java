@@ -16,9 +16,11 @@ import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.table.StateTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * rate that one may send.
  *
  * <p>A member has one batch on its way at a time. If the receiver fails, the batch goes to the next on its route. If
- * the receiver is slow to answer, later batches go around it. Whatever a member misses, it finds in an exchange.
+ * the receiver is slow to answer, later batches go around it. If all are slow, the batch waits, and so
+ * the link paces the writer. Whatever a member misses, it finds in an exchange.
  */
 final class Relay {
     /** Writes are bulk once they are half a second ahead of this rate, about half of what mail can carry. */
@@ -42,7 +45,7 @@ final class Relay {
     /** Entries, and the members that have yet to get them. */
     private record Batch(List<Entry> entries, List<Long> route, boolean own) {}
 
-    private record Transfer(long receiver, Batch batch) {}
+    private record Transfer(long receiver, Batch batch, long sentAt) {}
 
     private final StateTable table;
     private final Counters counters;
@@ -70,6 +73,11 @@ final class Relay {
     private long lastSentAt;
     private long carriedBytes;
 
+    /** How long the last answered batch took, unless a later one had overtaken it. */
+    private long transferNanos;
+
+    private long lastAnswered;
+
     Relay(StateContext context, Partners partners, Sending sending) {
         StateConfig config = context.config();
         this.table = context.table();
@@ -88,25 +96,35 @@ final class Relay {
      * @param room how many writes may wait. Further ones are left to an exchange, as in the {@link HotQueue}
      */
     boolean offer(Entry write, int room, long now) {
-        boolean bulk = !writeRate.halfFull(now);
+        // A writer that a slow link holds back stays below the rate, but its load goes on.
+        boolean bulk = !writeRate.halfFull(now) || backlog >= batchBytes / 2;
         writeRate.drain(sending.bytes(write));
         if (!bulk || partners.successors(1).isEmpty()) {
             return false;
         }
         if (gathered.size() >= room) {
             counters.count(Counter.STATE_HOT_DROPPED);
-            return true;
+        } else {
+            gather(write, now);
         }
+        return true;
+    }
+
+    /** Takes an own write for the next batch. */
+    void gather(Entry write, long now) {
         gatheringSince = gathered.isEmpty() ? now : gatheringSince;
         Entry replaced = gathered.put(write.id(), write);
         backlog += write.bytes() - (replaced == null ? 0 : replaced.bytes());
         carriedBytes += write.bytes();
-        return true;
     }
 
     /** Queues a batch that this node has received and merged, for the rest of its route. */
     void passOn(StateFrame.Relayed batch) {
         carriedBytes += batch.entries().stream().mapToLong(Entry::bytes).sum();
+        Batch stuck = batches.size() < MAX_BATCHES ? null : takeFirst(each -> !each.own && awaitsReceiver(each));
+        if (stuck != null) {
+            counters.add(Counter.STATE_HOT_DROPPED, stuck.entries.size());
+        }
         if (batches.size() >= MAX_BATCHES || batch.route().size() > Gossip.MAIL) {
             counters.add(Counter.STATE_HOT_DROPPED, batch.entries().size());
         } else if (!batch.route().isEmpty()) {
@@ -121,23 +139,44 @@ final class Relay {
             if (due && batches.stream().noneMatch(Batch::own)) {
                 batches.add(ownBatch());
             }
-            if (batches.isEmpty()) {
+            Batch next = takeFirst(batch -> !awaitsReceiver(batch));
+            if (next == null) {
                 return;
             }
-            transfer(batches.remove(), now, out);
+            transfer(next, now, out);
         }
+    }
+
+    private @Nullable Batch takeFirst(Predicate<Batch> wanted) {
+        for (Iterator<Batch> all = batches.iterator(); all.hasNext(); ) {
+            Batch batch = all.next();
+            if (wanted.test(batch)) {
+                all.remove();
+                return batch;
+            }
+        }
+        return null;
+    }
+
+    private boolean awaitsReceiver(Batch batch) {
+        return nextOn(batch.route) == null
+                && partners.successors(Gossip.MAIL).stream().anyMatch(member -> batch.route.contains(nameHash(member)));
     }
 
     /** A batch avoids a debt in the budget, which would hold back gossip, and with it the facts of services. */
     private boolean maySend(long now) {
-        boolean overdue = lastStream == 0 || now - lastSentAt >= patienceNanos;
+        // Going around helps against one slow receiver. On a slow link it only adds to the queue, so back off.
+        long patience = transfers.containsKey(lastStream)
+                ? Math.max(patienceNanos, 2 * transferNanos) * transfers.size()
+                : patienceNanos;
+        boolean overdue = lastStream == 0 || now - lastSentAt >= patience;
         return overdue
                 ? sending.budget().open(now)
                 : !transfers.containsKey(lastStream) && sending.budget().covers(batchBytes, now);
     }
 
     private Batch ownBatch() {
-        List<Entry> entries = Chunks.first(gathered.values(), batchBytes);
+        List<Entry> entries = sending.heads().firstChunk(gathered.values(), batchBytes);
         for (Entry entry : entries) {
             gathered.remove(entry.id());
             backlog -= entry.bytes();
@@ -150,16 +189,21 @@ final class Relay {
 
     private void transfer(Batch batch, long now, Outbox out) {
         Member next = nextOn(batch.route);
-        List<Entry> entries = stillHeld(batch.entries);
+        // Its registers may have grown since it was made.
+        List<Entry> entries = sending.heads().firstChunk(stillHeld(batch.entries), 2L * Chunks.BYTES);
         if (next == null || entries.isEmpty()) {
             counters.add(Counter.STATE_HOT_DROPPED, entries.size());
             return;
         }
         long receiver = nameHash(next);
         List<Long> rest = batch.route.stream().filter(name -> name != receiver).toList();
+        if (transfers.isEmpty() && (lastStream == 0 || now - lastSentAt >= transferNanos + patienceNanos)) {
+            // At the start of a load, the link counts as slow until it proves otherwise.
+            transferNanos = patienceNanos / 2;
+        }
         lastStream = sending.request(next.address(), new StateFrame.Relayed(entries, rest), out);
         lastSentAt = now;
-        transfers.put(lastStream, new Transfer(receiver, new Batch(entries, rest, batch.own)));
+        transfers.put(lastStream, new Transfer(receiver, new Batch(entries, rest, batch.own), now));
     }
 
     /** Returns this node's nearest successor on a route that owes it no answer; null if there is none. */
@@ -183,11 +227,19 @@ final class Relay {
     }
 
     /** Notes that a stream was answered or has failed. */
-    void onEnded(long stream, boolean answered) {
+    void onEnded(long stream, boolean answered, long now) {
         Transfer ended = transfers.remove(stream);
         if (ended != null && !answered) {
             batches.addFirst(ended.batch);
+        } else if (ended != null && stream > lastAnswered) {
+            lastAnswered = stream;
+            transferNanos = now - ended.sentAt;
         }
+    }
+
+    /** Returns whether a batch is on its way over a link that is too slow for the load. */
+    boolean isCongested(long now) {
+        return transfers.containsKey(lastStream) && Math.max(transferNanos, now - lastSentAt) >= patienceNanos / 2;
     }
 
     boolean isIdle() {

@@ -13,6 +13,8 @@ import dev.hearsay.core.membership.Member;
 import dev.hearsay.core.membership.NodeContext;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.StateFrame;
+import dev.hearsay.core.state.merge.RegisterHeads;
+import dev.hearsay.core.state.table.StateTable;
 import java.util.List;
 
 /** Sends all of this node's messages about shared state, counts their bytes and charges them to the node's budget. */
@@ -30,9 +32,11 @@ public final class Sending {
     private final Sizes sizes;
     private final Counters counters;
     private final TokenBucket budget;
+    private final RegisterHeads heads;
     private long lastStream;
 
-    public Sending(NodeContext node, long bytesPerSecond) {
+    public Sending(NodeContext node, long bytesPerSecond, StateTable table) {
+        this.heads = new RegisterHeads(table);
         this.config = node.config();
         this.sizes = node.sizes();
         this.counters = node.counters();
@@ -41,6 +45,10 @@ public final class Sending {
 
     TokenBucket budget() {
         return budget;
+    }
+
+    RegisterHeads heads() {
+        return heads;
     }
 
     PacketFiller filler() {
@@ -64,6 +72,15 @@ public final class Sending {
         return sizes.entry(entry) + 1;
     }
 
+    /** Returns the size of several entries in a message. */
+    int bytes(List<Entry> entries) {
+        int bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += bytes(entries.get(i));
+        }
+        return bytes;
+    }
+
     /** Sends one packet, and returns its size. */
     public int packet(Address to, StateFrame frame, Outbox out) {
         Message.State message = new Message.State(frame);
@@ -85,7 +102,7 @@ public final class Sending {
     /** Sends a request over a new stream, and returns the stream's number. A relayed batch is charged as news. */
     public long request(Address to, StateFrame frame, Outbox out) {
         long stream = STREAMS | ++lastStream;
-        StreamMessage.StateExchange request = new StreamMessage.StateExchange(frame);
+        StreamMessage.StateExchange request = new StreamMessage.StateExchange(withHeads(frame));
         if (frame instanceof StateFrame.Relayed) {
             pay(sizes.of(request));
         } else {
@@ -105,12 +122,24 @@ public final class Sending {
      * slows a writer of large values.
      */
     public void reply(long stream, StateFrame frame, int newsBytes, Outbox out) {
-        StreamMessage.StateExchange reply = new StreamMessage.StateExchange(frame);
+        StreamMessage.StateExchange reply = new StreamMessage.StateExchange(withHeads(frame));
         int bytes = (int) sizes.of(reply);
         int news = Math.min(bytes, newsBytes);
         pay(news);
         payStream(bytes - news);
         out.reply(stream, reply);
+    }
+
+    private StateFrame withHeads(StateFrame frame) {
+        if (frame instanceof StateFrame.Chunk chunk) {
+            return new StateFrame.Chunk(
+                    heads.complete(chunk.entries()), chunk.more(), chunk.total(), chunk.settled(), chunk.packed());
+        } else if (frame instanceof StateFrame.Offer offer) {
+            return new StateFrame.Offer(heads.complete(offer.entries()), offer.packed());
+        } else if (frame instanceof StateFrame.Relayed batch) {
+            return new StateFrame.Relayed(heads.complete(batch.entries()), batch.route());
+        }
+        return frame;
     }
 
     public boolean owns(long stream) {

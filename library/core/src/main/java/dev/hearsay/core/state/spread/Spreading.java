@@ -15,6 +15,7 @@ import dev.hearsay.core.state.StateConfig.Mode;
 import dev.hearsay.core.state.StateFrame;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.StateOverrun;
+import dev.hearsay.core.state.merge.Chunks;
 import dev.hearsay.core.state.merge.StateContext;
 import dev.hearsay.core.state.spread.HotQueue.HotEntry;
 import dev.hearsay.core.state.table.StateTable;
@@ -52,6 +53,9 @@ public final class Spreading {
      * mail, all members would have to ask for each entry just when they are behind.
      */
     private static final int BACKLOG_MAIL_PACKETS = 12;
+
+    /** A small fraction of a batch. A guess. */
+    private static final int CONGESTED_CHUNK_BYTES = 16 << 10;
 
     private final StateConfig config;
     private final StateTable table;
@@ -125,6 +129,14 @@ public final class Spreading {
         return hot.backlog() + relay.backlog();
     }
 
+    /**
+     * Returns how large an exchange's chunks may be. Beside a bulk load they mostly repeat its entries. On a full link
+     * they would then slow the load, and queue in front of everything else, such as the renewal of a lease.
+     */
+    public int chunkBytes(long now) {
+        return relay.isCongested(now) ? CONGESTED_CHUNK_BYTES : Chunks.BYTES;
+    }
+
     /** Returns how many entries are being spread. */
     public int size() {
         return hot.size() + receipts.size();
@@ -147,10 +159,14 @@ public final class Spreading {
         }
         boolean quiet = size() == 0 && now - lastRound > config.roundNanos();
         boolean own = hops == 0 && entry.writer() == replica;
+        boolean wasIdle = relay.isIdle();
         if (own
                 && mails()
                 && StateKind.isData(entry.id().kind())
                 && relay.offer(entry, HotQueue.MAX_ENTRIES - hot.size(), now)) {
+            if (wasIdle) {
+                relayLargeWrites(now);
+            }
             schedule(now, config.roundNanos(), out);
             return;
         }
@@ -172,6 +188,20 @@ public final class Spreading {
         schedule(now, delay, out);
     }
 
+    /** Gives the relay the large values with which a load has begun, or each member would fetch its own copy from here. */
+    private void relayLargeWrites(long now) {
+        hot.removeIf(each -> {
+            boolean moves = each.own
+                    && StateKind.isData(each.entry.id().kind())
+                    && each.bytes(sending) > sending.room()
+                    && table.contains(each.entry.hash());
+            if (moves) {
+                relay.gather(each.entry, now);
+            }
+            return moves;
+        });
+    }
+
     /** Sends a batch that this node has merged to the next member on its route. */
     public void passOn(StateFrame.Relayed batch, long now, Outbox out) {
         relay.passOn(batch);
@@ -180,7 +210,7 @@ public final class Spreading {
 
     /** Notes that a stream of this node was answered or has failed. */
     public void onStreamEnded(long stream, boolean answered, long now, Outbox out) {
-        relay.onEnded(stream, answered);
+        relay.onEnded(stream, answered, now);
         resumeRelay(now, out);
     }
 
@@ -197,10 +227,13 @@ public final class Spreading {
         PacketFiller filler = sending.filler();
         for (Entry entry : entries) {
             int hops = hot.hops(entry);
+            List<Entry> companions = sending.heads().companions(entry);
             filler.push(
                     entry,
+                    companions,
                     Math.min(StateFrame.Pushed.OLD - 1, (hops < 0 ? switchHops() : hops) + 1),
-                    sending.bytes(entry));
+                    sending.bytes(entry) + sending.bytes(companions),
+                    null);
         }
         for (PacketFiller.Packet packet : filler.packets()) {
             if (!theirs.open(now) || !sending.budget().open(now)) {
@@ -257,9 +290,9 @@ public final class Spreading {
                 continue;
             }
             if (pushes(each, young)) {
-                filler.push(each.entry, each.hops + 1, each.bytes(sending), each);
+                push(each, each.hops + 1, filler);
             } else {
-                filler.announce(each.entry, each.bytes(sending), each);
+                filler.announce(each.entry, bytes(each), each);
             }
             if (filler.packets().size() > MAX_PACKETS) {
                 break;
@@ -311,7 +344,7 @@ public final class Spreading {
         boolean saved = sending.budget().halfFull(now);
         for (HotEntry each : news) {
             if (awaitsMail(each)) {
-                filler.push(each.entry, StateFrame.Pushed.MAILED, each.bytes(sending), each);
+                push(each, StateFrame.Pushed.MAILED, filler);
             }
             if (saved && filler.packets().size() > BACKLOG_MAIL_PACKETS) {
                 break;
@@ -325,7 +358,7 @@ public final class Spreading {
         }
         for (HotEntry each : news) {
             if (each.mailed && each.rounds() > 0) {
-                filler.announce(each.entry, each.bytes(sending), each);
+                filler.announce(each.entry, bytes(each), each);
             }
         }
         send(filler, partners.pick(Gossip.MAIL), now, out);
@@ -343,7 +376,16 @@ public final class Spreading {
 
     /** Large entries are not mailed: they would only be announced, and all members would fetch them from here. */
     private boolean awaitsMail(HotEntry each) {
-        return each.own && each.rounds() == 0 && each.bytes(sending) <= sending.room();
+        return each.own && each.rounds() == 0 && bytes(each) <= sending.room();
+    }
+
+    private void push(HotEntry each, int hops, PacketFiller filler) {
+        filler.push(each.entry, sending.heads().companions(each.entry), hops, bytes(each), each);
+    }
+
+    /** Returns the size of an entry in a packet, with its companions. */
+    private int bytes(HotEntry each) {
+        return each.bytes(sending) + sending.bytes(sending.heads().companions(each.entry));
     }
 
     private void send(PacketFiller filler, List<Member> members, long now, Outbox out) {

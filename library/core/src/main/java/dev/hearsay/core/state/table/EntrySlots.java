@@ -7,6 +7,7 @@ import dev.hearsay.core.state.StateFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Entries in numbered slots, with an index for look-ups and a tree for ranges. Snapshots share their memory with the
@@ -51,6 +52,11 @@ final class EntrySlots {
     /** Returns the entry of a slot that is in use. */
     Entry at(int slot) {
         return Objects.requireNonNull(slots.get(slot));
+    }
+
+    /** Returns the entry of a slot that was given out; null if it is free. */
+    @Nullable Entry find(int slot) {
+        return slots.get(slot);
     }
 
     /** Returns the versions that these entries are likely to replace, for {@link StateTable#prefetch}. */

@@ -1,6 +1,7 @@
 package dev.hearsay.core.state.table;
 
 import dev.hearsay.core.Event;
+import dev.hearsay.core.Prng;
 import dev.hearsay.core.SlotIndex;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
@@ -250,6 +251,20 @@ public final class StateTable {
     /** Returns the approximate memory that the tombstones take. */
     public long tombstoneBytes() {
         return tombstoneBytes;
+    }
+
+    /** Returns all entries if they are at most so many, and otherwise an even sample. */
+    public List<Entry> sample(int most) {
+        int stride = 1 + used / most;
+        List<Entry> sample = new ArrayList<>();
+        for (int first = 0; first + stride <= used; first += stride) {
+            // A fixed offset would see only one of several collections that are written in turn.
+            Entry entry = slots.find(first + (int) ((Prng.mix(first) >>> 1) % stride));
+            if (entry != null) {
+                sample.add(entry);
+            }
+        }
+        return sample;
     }
 
     /** Returns a sketch with at least that many cells. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** The wall clocks that other members have last reported. */
 final class ClockReadings {
     /** How many members count as recently heard. */
-    private static final int RECENT = 7;
+    static final int RECENT = 7;
 
     /** By member, the most recent last. */
     private final Map<String, WallTime> readings = new LinkedHashMap<>();

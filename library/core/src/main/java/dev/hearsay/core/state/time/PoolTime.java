@@ -40,6 +40,7 @@ public final class PoolTime {
     private final Partners partners;
     private final long skew;
     private final long interval;
+    private final ClockCheck check;
     private final ClockReadings readings = new ClockReadings();
 
     private WallTime machine = new WallTime(0, 0);
@@ -54,6 +55,7 @@ public final class PoolTime {
     private long offset;
 
     private long reportedOffset;
+    private long smallError;
     private long syncedMillis;
     private @Nullable Long resumedAt;
     private @Nullable Long polledAt;
@@ -64,6 +66,7 @@ public final class PoolTime {
         this.counters = context.counters();
         this.partners = partners;
         this.skew = clock.skewMillis();
+        this.check = new ClockCheck(partners, skew);
         this.interval = context.config().exchangeNanos();
     }
 
@@ -74,6 +77,7 @@ public final class PoolTime {
         if (started && Math.abs(step) > WallTime.STEP_MILLIS) {
             // The machine may have been suspended, and its monotonic clock with it.
             readings.clear();
+            check.reset();
             shift -= shift != 0 || Math.abs(step) > skew ? step : 0;
             review(now);
         }
@@ -102,6 +106,16 @@ public final class PoolTime {
         }
     }
 
+    /** Records the clock in a member's answer to an exchange that began at {@code askedAt}. */
+    public void onAnswer(String member, long wallMillis, long askedAt, long now) {
+        check.onAnswer(member, new WallTime(wallMillis, now), askedAt, machine);
+    }
+
+    /** Returns whether exchanges should go on, because this machine's clock is in doubt. */
+    public boolean wantsReadings() {
+        return !agreed || check.wantsReadings();
+    }
+
     /** Notes that this node, or its earlier process, was last in sync with another member at that time. */
     public void onSynced(long wallMillis, long now) {
         syncedMillis = wallMillis;
@@ -112,6 +126,7 @@ public final class PoolTime {
     public void onTick(long now, Outbox out) {
         readings.removeIf(member -> partners.live(member) == null);
         review(now);
+        smallError = offset == 0 ? check.review(machine) : 0;
         if (Long.signum(offset) != Long.signum(reportedOffset)) {
             reportedOffset = offset;
             out.emit(new Event.StateClockApart(offset));
@@ -211,6 +226,11 @@ public final class PoolTime {
      */
     public long offsetMillis() {
         return offset;
+    }
+
+    /** Like {@link #offsetMillis}, for an error of seconds that is within the skew. */
+    public long smallErrorMillis() {
+        return smallError;
     }
 
     /** Returns whether enough clocks are known, and most of them agree with this machine's. */

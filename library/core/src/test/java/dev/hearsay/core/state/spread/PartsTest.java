@@ -122,7 +122,7 @@ class PartsTest {
             if (random.nextInt(3) == 0) {
                 filler.announce(hot.entry, bytes.get(i), hot);
             } else {
-                filler.push(hot.entry, 2, bytes.get(i), hot);
+                filler.push(hot.entry, List.of(), 2, bytes.get(i), hot);
             }
         }
         int told = 0;
