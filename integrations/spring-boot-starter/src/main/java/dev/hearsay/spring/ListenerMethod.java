@@ -172,6 +172,7 @@ final class ListenerMethod implements Cluster.Listener, StateListener {
         onMissed(dropped);
     }
 
+    @Override
     public void onMissed(long events) {
         backlog.run(() -> reportDropped(events));
     }

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A running node: its view of the cluster, and what an application can do there.
@@ -116,7 +117,7 @@ public interface Cluster extends AutoCloseable {
     /**
      * Subscribes a listener to all events from now on. It hears them one at a time, in order, on the application's
      * executor. A slow listener delays only itself: up to {@value Listener#MAX_PENDING} events wait for it, or two for
-     * each member if that is more. Then the node drops and counts the oldest.
+     * each member if that is more. Then the node drops the oldest, and calls {@link Listener#onMissed}.
      *
      * @return ends the subscription when closed; no call begins after that
      */
@@ -522,6 +523,18 @@ public interface Cluster extends AutoCloseable {
          * ({@link Reach#REACHED}).
          */
         default void onReach(Reach reach) {}
+
+        /**
+         * Called when this listener was so slow that events of any kind were dropped. Read {@link Cluster#members()} again.
+         * The default logs a warning.
+         */
+        default void onMissed(long events) {
+            LoggerFactory.getLogger(Listener.class)
+                    .warn(
+                            "the slow listener {} has missed {} events",
+                            getClass().getName(),
+                            events);
+        }
     }
 
     /** Ends a subscription when closed. */

@@ -26,6 +26,7 @@ import java.util.function.BiConsumer;
  *   <li>{@link dev.hearsay.core.state.StateOverrun} if callers write on without waiting: retry later
  *   <li>{@link StoreOverrun} if it writes faster than its disk: retry later
  *   <li>{@link IllegalStateException} if there is no room, or if this member takes no part in shared state
+ *   <li>{@link IllegalStateException} if the node closes first: the write may have been applied, as after a timeout
  *   <li> {@link java.io.IOException} if the state store could not save it: the write has taken place and spreads
  * </ul>
  */
@@ -63,8 +64,9 @@ public interface State {
 
     /**
      * Subscribes to all changes from now on, this member's own included. The listener hears them one at a time, in the
-     * order in which this member learnt of them, on the application's executor. A slow listener delays only itself; see
-     * {@link Cluster#listen}.
+     * order in which this member learnt of them, on the application's executor. A slow listener delays only itself.
+     * Once {@value Cluster.Listener#MAX_PENDING} changes wait for it, it gets only the latest of each key's further changes,
+     * deletions included, and {@link StateListener#onGap} counts the skipped ones.
      */
     Subscription watch(StateListener listener);
 
@@ -75,7 +77,8 @@ public interface State {
          *
          * @throws IllegalArgumentException if the codec does not understand the value
          */
-        @org.jspecify.annotations.Nullable V get(String key);
+        @org.jspecify.annotations.Nullable
+        V get(String key);
 
         /**
          * Returns a copy of all keys and values, ordered by key, without the values that the codec does not understand.
@@ -115,19 +118,28 @@ public interface State {
             return all;
         }
 
-        /** Removes a key. Completes with whether it was there. */
+        /** Removes a key. Completes with whether it was there. A key that has not arrived here yet is not removed. */
         CompletableFuture<Boolean> remove(String key);
 
         /**
+         * Deletes the map: removes all values that this member has. A later value stays, even if it was written before
+         * this call and is still on its way. Like {@link #putAll}, it is paced and not atomic.
+         */
+        default CompletableFuture<Void> clear() {
+            throw new UnsupportedOperationException("this map cannot be cleared");
+        }
+
+        /**
          * Subscribes to this map's changes from now on, as {@link State#watch} does. The listener gets the key and the new
-         * value, which is empty after a removal. A value that the codec cannot read is logged and skipped.
+         * value, which is empty after a removal. A value that the codec cannot read is logged and skipped. A slow listener may
+         * skip values of a key, but always gets the latest.
          */
         default Subscription watch(BiConsumer<String, Optional<V>> listener) {
             throw new UnsupportedOperationException("this map cannot be watched");
         }
     }
 
-    /** A set that all members share. */
+    /** A set that all members share. Elements are equal if their bytes are, so their encoding must never change. */
     interface SharedSet<E> {
         /** Returns whether the set has this element. */
         boolean contains(E element);
@@ -148,6 +160,14 @@ public interface State {
 
         /** Removes an element. Completes with whether it was there. */
         CompletableFuture<Boolean> remove(E element);
+
+        /**
+         * Deletes the set: removes all additions that this member has. One that is still on its way stays. It is
+         * paced and not atomic.
+         */
+        default CompletableFuture<Void> clear() {
+            throw new UnsupportedOperationException("this set cannot be cleared");
+        }
     }
 
     /** A counter that all members share. */
@@ -165,6 +185,14 @@ public interface State {
          * has counted is forgotten. Zero for good.
          */
         CompletableFuture<Long> add(long amount, Duration timeToLive);
+
+        /**
+         * Deletes the counter, which has an entry for each process that has ever added to it. It then reads 0.
+         * A process that adds concurrently keeps its whole count, so clear a counter that is no longer in use.
+         */
+        default CompletableFuture<Void> clear() {
+            throw new UnsupportedOperationException("this counter cannot be cleared");
+        }
     }
 
     /** A register that all members share. */

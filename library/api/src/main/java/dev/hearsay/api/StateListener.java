@@ -1,5 +1,7 @@
 package dev.hearsay.api;
 
+import org.slf4j.LoggerFactory;
+
 /** Hears of changes to the shared state. The node logs and otherwise ignores its exceptions. */
 @FunctionalInterface
 public interface StateListener {
@@ -15,6 +17,15 @@ public interface StateListener {
      */
     default void onProgress(int entries, int total, boolean complete) {}
 
-    /** Called when this listener was too slow and changes were dropped. Read again what matters. */
-    default void onGap(long dropped) {}
+    /**
+     * Called when this listener was so slow that changes were skipped for later ones of the same keys. It still gets the
+     * latest change of each key. The default logs a warning.
+     */
+    default void onGap(long dropped) {
+        LoggerFactory.getLogger(StateListener.class)
+                .warn(
+                        "the slow watcher {} has skipped {} changes of shared state, but gets the latest of each key",
+                        getClass().getName(),
+                        dropped);
+    }
 }

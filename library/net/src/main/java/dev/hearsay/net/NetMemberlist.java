@@ -6,6 +6,7 @@ import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Event;
 import dev.hearsay.core.Identity;
+import dev.hearsay.node.callback.DropOldest;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.Endpoints;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A node over real sockets in a pool of programs on bare memberlist. It adds user messages and metadata to
@@ -35,8 +37,9 @@ public final class NetMemberlist extends NetCluster implements MemberlistCluster
         Delegate delegate = Objects.requireNonNull(resources.settings().delegate, "delegate");
         heard = new ListenerQueue<>(
                 event -> tell(delegate, event),
-                NetMemberlist::weight,
-                Delegate.MAX_PENDING_BYTES,
+                missed -> LoggerFactory.getLogger(NetMemberlist.class)
+                        .warn("the slow delegate has missed {} messages and states", missed),
+                new DropOldest<>(NetMemberlist::weight, () -> Delegate.MAX_PENDING_BYTES),
                 callbacks(),
                 listenerDropped,
                 () -> {});

@@ -164,7 +164,7 @@ class SharedStateOverSocketsTest {
                 missed.addAndGet(dropped);
             }
         });
-        int writes = Cluster.Listener.MAX_PENDING + 500;
+        int writes = Cluster.Listener.MAX_PENDING + 501;
         List<CompletableFuture<Void>> written = new ArrayList<>();
         for (int i = 0; i < writes; i++) {
             written.add(state.map("m", NUMBER).put("k", (long) i));

@@ -18,6 +18,7 @@ import dev.hearsay.node.request.Requests;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.service.CheckRunner;
 import dev.hearsay.node.service.NodeServices;
+import dev.hearsay.node.state.NodeCooldowns;
 import dev.hearsay.node.state.NodeSharedState;
 import dev.hearsay.node.state.StateStore;
 import dev.hearsay.node.topic.NodeTopics;
@@ -51,6 +52,8 @@ final class FeatureList {
         all.add(NodeTopics.class, NodeTopics::new).receives(NodeTopics::receiver, Kind.TOPIC);
         all.add(NodePartitions.class, NodePartitions::new).answers(NodePartitions::assist);
         all.add(NodeLeases.class, NodeLeases::new).receives(NodeLeases::receiver, Kind.LEASE);
+        all.add(NodeCooldowns.class, context -> new NodeCooldowns(context, store))
+                .answers(NodeCooldowns::answer);
         all.add(NodeLifecycle.class, FeatureContext::lifecycle);
         all.add(NodeArrival.class, context -> new NodeArrival(context, joins)).answers(NodeArrival::answer);
         all.add(NodePool.class, context -> new NodePool(context, joins));

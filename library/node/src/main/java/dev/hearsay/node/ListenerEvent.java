@@ -6,6 +6,7 @@ import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.UserEvent;
 import dev.hearsay.core.Event;
 import dev.hearsay.node.callback.Callbacks;
+import dev.hearsay.node.callback.DropOldest;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.runtime.ApiConversion;
 import dev.hearsay.node.runtime.NodeLoop;
@@ -37,10 +38,13 @@ record ListenerEvent(Event event, @Nullable IncomingQuery query) {
         AtomicReference<@Nullable ListenerQueue<ListenerEvent>> self = new AtomicReference<>();
         ListenerQueue<ListenerEvent> queue = new ListenerQueue<>(
                 heard -> heard.tell(listener),
-                heard -> 1,
+                listener::onMissed,
                 // A join reports every member in one turn, faster than any listener.
-                () -> Math.max(
-                        Listener.MAX_PENDING, 2L * loop.snapshot().members().size()),
+                new DropOldest<>(
+                        heard -> 1,
+                        () -> Math.max(
+                                Listener.MAX_PENDING,
+                                2L * loop.snapshot().members().size())),
                 callbacks,
                 dropped,
                 () -> listeners.remove(self.get()));

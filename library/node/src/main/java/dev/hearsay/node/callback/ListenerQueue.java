@@ -1,20 +1,19 @@
 package dev.hearsay.node.callback;
 
 import dev.hearsay.api.Cluster.Subscription;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.LongConsumer;
 import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Brings events to one listener: one at a time, in order, on the executor.
  *
- * <p>The total weight of waiting events is bounded. Beyond it, the oldest are dropped and counted. The task gives its
+ * <p>An {@link EventBuffer} bounds the waiting events, and the listener hears how many it lost. The task gives its
  * thread back after {@value #BATCH} events, so that many listeners share few threads fairly.
  *
  * <p>If the executor rejects the task, the events stay and the task is offered again. They are dropped only if the
@@ -28,18 +27,21 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
     private static final int BURST = 4 * BATCH;
 
     private final Consumer<? super E> listener;
-    private final ToLongFunction<? super E> weigh;
-    private final LongSupplier maxWeight;
+    private final LongConsumer onGap;
     private final Callbacks callbacks;
     private final AtomicLong dropped;
     private final Runnable onClose;
     private final RunningWork.Task task;
     private volatile boolean awaitedUntilIdle;
 
-    /** Guarded by itself, like the two flags. */
-    private final ArrayDeque<E> pending = new ArrayDeque<>();
+    /** Guarded by itself, like the fields below. */
+    private final EventBuffer<E> pending;
 
-    private long weight;
+    /** Events that were displaced since the last gap was reported. */
+    private long unreported;
+
+    /** Events to deliver before the next report. A listener that reloads at each gap must still get through its queue. */
+    private int untilReport;
 
     private boolean scheduled;
     private boolean closed;
@@ -51,7 +53,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
     }
 
     /**
-     * Makes a queue that brings events to the listener.
+     * Makes a queue that drops the oldest events without telling the listener, for whom only the latest matter.
      *
      * @param weigh what an event weighs
      * @param maxWeight of all that wait
@@ -65,20 +67,20 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             Callbacks callbacks,
             AtomicLong dropped,
             Runnable onClose) {
-        this(listener, weigh, () -> maxWeight, callbacks, dropped, onClose);
+        this(listener, gap -> {}, new DropOldest<>(weigh, () -> maxWeight), callbacks, dropped, onClose);
     }
 
-    /** Makes a queue whose bound is read at each offer. */
+    /** Makes a queue that tells {@code onGap} how many events the buffer has displaced, at the latest after the last event. */
     public ListenerQueue(
             Consumer<? super E> listener,
-            ToLongFunction<? super E> weigh,
-            LongSupplier maxWeight,
+            LongConsumer onGap,
+            EventBuffer<E> pending,
             Callbacks callbacks,
             AtomicLong dropped,
             Runnable onClose) {
         this.listener = listener;
-        this.weigh = weigh;
-        this.maxWeight = maxWeight;
+        this.onGap = onGap;
+        this.pending = pending;
         this.callbacks = callbacks;
         this.dropped = dropped;
         this.onClose = onClose;
@@ -122,13 +124,11 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
             }
             int before = pending.size();
             for (int i = 0; i < events.size(); i++) {
-                weight += weigh.applyAsLong(events.get(i));
-                pending.addLast(events.get(i));
-            }
-            long most = maxWeight.getAsLong();
-            while (weight > most) {
-                weight -= weigh.applyAsLong(pending.removeFirst());
-                dropped.incrementAndGet();
+                int displaced = pending.add(events.get(i));
+                if (displaced > 0) {
+                    unreported += displaced;
+                    dropped.addAndGet(displaced);
+                }
             }
             // One long turn of the loop must not fill the queue before the listener has begun.
             if (before < BURST
@@ -159,43 +159,70 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
     /** Returns whether more may wait. */
     private boolean runBatch() {
         for (int i = 0; i < BATCH; i++) {
-            E event = next();
-            if (event == null) {
-                return false;
+            E event;
+            long gap;
+            synchronized (pending) {
+                event = pending.poll();
+                if (event == null) {
+                    // The next offer starts another task.
+                    scheduled = false;
+                    task.close();
+                    return false;
+                }
+                task.enter();
+                gap = takeGap();
             }
             try {
                 listener.accept(event);
             } catch (RuntimeException | Error e) {
                 callbacks.failures().failed(event, e);
             }
+            if (gap > 0) {
+                report(gap);
+            }
         }
         task.exit();
         return true;
+    }
+
+    private long takeGap() {
+        untilReport = Math.max(0, Math.min(untilReport - 1, pending.size()));
+        long gap = untilReport == 0 ? unreported : 0;
+        if (gap > 0) {
+            unreported = 0;
+            untilReport = pending.size();
+        }
+        return gap;
+    }
+
+    private void report(long gap) {
+        synchronized (pending) {
+            if (closed) {
+                return;
+            }
+        }
+        try {
+            onGap.accept(gap);
+        } catch (RuntimeException | Error e) {
+            callbacks.failures().failed("a gap", e);
+        }
     }
 
     @Override
     public void close() {
         synchronized (pending) {
             closed = true;
-            pending.clear();
-            weight = 0;
+            drain();
         }
         onClose.run();
     }
 
-    /** Takes the next event. Null ends this task, and the next offer starts another. */
-    private @Nullable E next() {
-        synchronized (pending) {
-            E event = pending.pollFirst();
-            scheduled = event != null;
-            if (scheduled) {
-                task.enter();
-            } else {
-                task.close();
-            }
-            weight -= event == null ? 0 : weigh.applyAsLong(event);
-            return event;
+    private List<E> drain() {
+        List<E> events = new ArrayList<>();
+        for (E event = pending.poll(); event != null; event = pending.poll()) {
+            events.add(event);
         }
+        return events;
     }
 
     private void schedule(Executor executor) {
@@ -220,9 +247,7 @@ public final class ListenerQueue<E> implements Subscription, Runnable {
     private void dropAll() {
         List<E> lost;
         synchronized (pending) {
-            lost = List.copyOf(pending);
-            pending.clear();
-            weight = 0;
+            lost = drain();
             scheduled = false;
             task.close();
         }

@@ -25,6 +25,7 @@ public final class Promises {
     private final Executor fallback;
     private final BooleanSupplier closing;
     private final Map<Long, CompletableFuture<?>> made = new ConcurrentHashMap<>();
+    private final Map<Long, CompletableFuture<?>> writes = new ConcurrentHashMap<>();
     private final AtomicLong last = new AtomicLong();
 
     /**
@@ -64,14 +65,23 @@ public final class Promises {
      * not block.
      */
     public <T> CompletableFuture<T> make(Runnable onFailure) {
+        return make(made, onFailure);
+    }
+
+    /** Like {@link #make()}, for a write. If the node closes while it is pending, the failure says that it may have been applied. */
+    public <T> CompletableFuture<T> makeForWrite() {
+        return make(writes, () -> {});
+    }
+
+    private <T> CompletableFuture<T> make(Map<Long, CompletableFuture<?>> pending, Runnable onFailure) {
         CompletableFuture<T> promise = loop.promise();
         long number = last.incrementAndGet();
-        made.put(number, promise);
+        pending.put(number, promise);
         var unused = outcome(promise).handle((value, failure) -> {
             if (failure != null) {
                 onFailure.run();
             }
-            made.remove(number);
+            pending.remove(number);
             return null;
         });
         if (closing.getAsBoolean()) {
@@ -115,6 +125,10 @@ public final class Promises {
     /** Fails all pending futures, because the node has stopped. */
     public void close() {
         made.values().forEach(promise -> fail(promise, closedFailure()));
+        writes.values()
+                .forEach(promise -> fail(
+                        promise,
+                        new IllegalStateException("node '" + node + "' is closed: the write may have been applied")));
     }
 
     /** Completes a future. Waiting threads go on at once, and chained functions run on the application's executor. */

@@ -4,7 +4,6 @@ import dev.hearsay.core.Event;
 import dev.hearsay.core.state.Entry;
 import dev.hearsay.core.state.EntryId;
 import dev.hearsay.core.state.StateKind;
-import dev.hearsay.core.state.Views;
 import java.util.Comparator;
 import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +87,20 @@ public final class CollectionSizes {
 
     /** Returns when the other owners' entries of a key end. A key lasts as long as any of them. */
     private static long endAtOtherOwners(EntryId id, NavigableMap<EntryId, Entry> entries) {
+        // The later owners first: a clear deletes in order, and would otherwise pass all its tombstones for each.
+        long later = latestEnd(entries.subMap(id, false, EntryId.last(id.kind(), id.collection(), id.key()), true));
+        return later == NEVER
+                ? NEVER
+                : Math.max(
+                        later,
+                        latestEnd(
+                                entries.subMap(EntryId.first(id.kind(), id.collection(), id.key()), true, id, false)));
+    }
+
+    private static long latestEnd(NavigableMap<EntryId, Entry> entries) {
         long latest = ABSENT;
-        for (Entry other : Views.key(entries, id.kind(), id.collection(), id.key())) {
-            latest = other.id().owner() == id.owner() ? latest : Math.max(latest, end(other));
+        for (Entry entry : entries.values()) {
+            latest = Math.max(latest, end(entry));
             if (latest == NEVER) {
                 break;
             }

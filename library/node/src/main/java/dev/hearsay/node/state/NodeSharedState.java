@@ -2,7 +2,6 @@ package dev.hearsay.node.state;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.hearsay.api.Cluster.Listener;
 import dev.hearsay.api.Cluster.Subscription;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Propagation;
@@ -23,14 +22,12 @@ import dev.hearsay.core.state.StateConfig;
 import dev.hearsay.core.state.StateKind;
 import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
-import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.Feature;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.ReservedFacts;
 import dev.hearsay.node.runtime.LogLimit;
 import dev.hearsay.node.runtime.NodeLoop;
-import dev.hearsay.node.state.StateDelivery.Told;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,9 +38,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,9 +53,6 @@ public final class NodeSharedState implements State, Feature {
     private static final Logger log = LoggerFactory.getLogger(NodeSharedState.class);
     private static final String FIGURES = "hearsay.state_";
 
-    /** A listener's queue, and how much of it was dropped. */
-    private record Watched(ListenerQueue<Told> queue, AtomicLong dropped) {}
-
     private final FeatureContext context;
     private final StateConfig config;
     private final Supplier<Map<String, String>> nodeStats;
@@ -69,11 +60,10 @@ public final class NodeSharedState implements State, Feature {
     private final WritePace pace;
     private final StateWriter writer;
     private final PublishedEntries entries = new PublishedEntries();
-    private final List<Watched> watches = new CopyOnWriteArrayList<>();
-    private final AtomicLong listenerDropped = new AtomicLong();
+    private final StateWatchers watchers;
 
-    /** What watchers hear at the end of the turn. On the loop, like the fields below. */
-    private final List<Told> said = new ArrayList<>();
+    /** Tombstones of registers, which the store gets after the turn's values. On the loop, like the fields below. */
+    private final List<EntryId> replacedValues = new ArrayList<>();
 
     @SuppressWarnings("NullAway.Init") // Since begin().
     private SharedState core;
@@ -83,7 +73,6 @@ public final class NodeSharedState implements State, Feature {
     /** The time of this turn's first change. */
     private long turnMillis;
 
-    private StateChanges changes = new StateChanges(0);
     private long replica;
     private long beganAt;
     private boolean begun;
@@ -131,6 +120,7 @@ public final class NodeSharedState implements State, Feature {
         this.nodeStats = nodeStats;
         this.clock = new PoolClock(context.loop());
         this.store = store;
+        this.watchers = new StateWatchers(context);
         this.pace = new WritePace(config.maxBacklogBytes());
         this.writer = new StateWriter(context, store, pace);
         this.backup = new NodeBackup(context, this);
@@ -148,7 +138,6 @@ public final class NodeSharedState implements State, Feature {
     public void begin(SharedState state, long now, Outbox out) {
         core = state;
         replica = state.replica();
-        changes = new StateChanges(replica);
         beganAt = now;
         state.onClock(context.loop().wallMillis(), now);
         if (store != null) {
@@ -184,9 +173,7 @@ public final class NodeSharedState implements State, Feature {
     /** Handles an event, and returns whether it was about shared state. */
     public boolean on(Event event) {
         if (event instanceof Event.StateChanged change) {
-            if (!watches.isEmpty()) {
-                changes.tell(change, entries(), each -> said.add(new StateDelivery.Changed(each)));
-            }
+            watchers.onChanged(change, core);
             entries.apply(change, entries());
             if (!changed) {
                 changed = true;
@@ -200,7 +187,7 @@ public final class NodeSharedState implements State, Feature {
             return true;
         } else if (event instanceof Event.StateProgress progress) {
             onProgress(progress.complete());
-            said.add(new StateDelivery.Progress(progress.entries(), progress.total(), progress.complete()));
+            watchers.onProgress(progress);
             return true;
         }
         if (event instanceof Event.StateSynced synced) {
@@ -296,7 +283,9 @@ public final class NodeSharedState implements State, Feature {
     private void keep(Event.StateChanged change) {
         Entry after = change.after();
         Entry before = change.before();
-        if (store != null && after != null) {
+        if (store != null && after != null && after.deleted() && after.id().kind() == StateKind.REGISTER) {
+            replacedValues.add(after.id());
+        } else if (store != null && after != null) {
             store.changed(after.id(), after);
         } else if (store != null && before != null) {
             store.mark(core.mark());
@@ -332,19 +321,20 @@ public final class NodeSharedState implements State, Feature {
             unkept.forEach(this::keep);
             unkept.clear();
         }
+        if (store != null && !replacedValues.isEmpty()) {
+            for (EntryId id : replacedValues) {
+                store.changed(id, entries().get(id));
+            }
+            replacedValues.clear();
+        }
         stateLog.endTurn();
         if (changed) {
             changed = false;
             entries.publish(core.snapshot());
             delays.publish();
-            stateLog.onSize(core.vitals());
+            stateLog.onSize(core);
         }
-        if (!said.isEmpty()) {
-            for (Watched watch : watches) {
-                watch.queue().offerNews(said);
-            }
-            said.clear();
-        }
+        watchers.onTurnEnd();
         if (begun) {
             pace.release(core.backlog());
         }
@@ -445,19 +435,7 @@ public final class NodeSharedState implements State, Feature {
     @Override
     public Subscription watch(StateListener listener) {
         requireNonNull(listener, "listener is null");
-        AtomicReference<@Nullable Watched> self = new AtomicReference<>();
-        AtomicLong dropped = new AtomicLong();
-        StateDelivery watch = new StateDelivery(listener, dropped);
-        ListenerQueue<Told> queue =
-                new ListenerQueue<>(watch::tell, told -> 1, Listener.MAX_PENDING, context.callbacks(), dropped, () -> {
-                    if (watches.remove(self.get())) {
-                        listenerDropped.addAndGet(dropped.get());
-                    }
-                });
-        Watched watched = new Watched(queue, dropped);
-        self.set(watched);
-        watches.add(watched);
-        return queue;
+        return watchers.add(change -> true, listener);
     }
 
     @Override
@@ -517,11 +495,7 @@ public final class NodeSharedState implements State, Feature {
     /** Returns the figures of the store and the listeners, by name. */
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
-        long dropped = listenerDropped.get();
-        for (Watched each : watches) {
-            dropped += each.dropped().get();
-        }
-        figures.put("state_listener_dropped", dropped);
+        figures.put("state_listener_dropped", watchers.skipped());
         figures.put("state_max_entries", (long) config.maxEntries());
         figures.put("state_max_bytes", config.maxBytes());
         clock.addFigures(figures);
@@ -543,6 +517,14 @@ public final class NodeSharedState implements State, Feature {
             }
         });
         return figures;
+    }
+
+    StateWatchers watchers() {
+        return watchers;
+    }
+
+    StateLog log() {
+        return stateLog;
     }
 
     StateWriter writer() {

@@ -16,6 +16,7 @@ final class PoolClock {
     private volatile @Nullable WallTime time;
     private volatile long offsetMillis;
     private volatile long futureTombstones;
+    private long smallError;
 
     PoolClock(NodeLoop loop) {
         this.loop = loop;
@@ -39,7 +40,28 @@ final class PoolClock {
         time = core.poolTime();
         offsetMillis = core.clockOffsetMillis();
         futureTombstones = core.futureTombstones();
+        if (Long.signum(core.smallClockErrorMillis()) != Long.signum(smallError)) {
+            smallError = core.smallClockErrorMillis();
+            reportSmallError();
+        }
         return before != null && core.poolTime().minus(before) < -WallTime.STEP_MILLIS;
+    }
+
+    private void reportSmallError() {
+        if (smallError != 0) {
+            loop.conditions()
+                    .raiseAnew(
+                            ConditionKind.CLOCK_OFF,
+                            "its clock is " + text(smallError)
+                                    + " those of at least half of the members, so entries with a time to live expire that much early or late",
+                            "correct the wrong clocks");
+        } else if (offsetMillis == 0) {
+            loop.conditions().clear(ConditionKind.CLOCK_OFF);
+        }
+    }
+
+    private static String text(long aheadMillis) {
+        return Math.round(Math.abs(aheadMillis) / 1000.0) + (aheadMillis > 0 ? " s ahead of" : " s behind");
     }
 
     /** On the loop: logs that the machine's clock is wrong, or no longer is. */
@@ -55,8 +77,7 @@ final class PoolClock {
         loop.conditions()
                 .raiseAnew(
                         ConditionKind.CLOCK_OFF,
-                        "its clock showed " + shown + ", " + Math.round(Math.abs(apart.aheadMillis()) / 1000.0)
-                                + (apart.aheadMillis() > 0 ? " s ahead of" : " s behind") + " those of "
+                        "its clock showed " + shown + ", " + text(apart.aheadMillis()) + " those of "
                                 + (follows
                                         ? "most other members, so it uses their time for shared state"
                                         : "half of the members. No majority says which is right, so entries may expire early or late"),

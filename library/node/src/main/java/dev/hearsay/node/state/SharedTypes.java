@@ -8,6 +8,8 @@ import dev.hearsay.api.State.SharedCounter;
 import dev.hearsay.api.State.SharedMap;
 import dev.hearsay.api.State.SharedRegister;
 import dev.hearsay.api.State.SharedSet;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.state.EntryId;
@@ -16,6 +18,7 @@ import dev.hearsay.core.state.Views;
 import dev.hearsay.core.state.Write;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -58,11 +61,21 @@ final class SharedTypes {
         @Override
         public Subscription watch(BiConsumer<String, Optional<V>> listener) {
             requireNonNull(listener, "listener is null");
-            return state.watch(change -> {
-                if (change.type() == StateType.MAP && change.collection().equals(name)) {
-                    listener.accept(change.key().text(), Optional.ofNullable(change.after(codec)));
-                }
-            });
+            return state.watchers()
+                    .add(
+                            change -> change.type() == StateType.MAP
+                                    && change.collection().equals(name),
+                            new StateListener() {
+                                @Override
+                                public void onChange(StateChange change) {
+                                    listener.accept(
+                                            KeyText.text(change.key()), Optional.ofNullable(change.after(codec)));
+                                }
+
+                                /** The listener still gets each key's latest value, which is all that it is promised. */
+                                @Override
+                                public void onGap(long dropped) {}
+                            });
         }
 
         @Override
@@ -113,6 +126,11 @@ final class SharedTypes {
             return state.writer()
                     .write(() -> new Write.MapRemove(KeyText.name(name), KeyText.bytes(key)), StateWriter::any);
         }
+
+        @Override
+        public CompletableFuture<Void> clear() {
+            return state.writer().clear(() -> new Deletions(state, StateKind.MAP, KeyText.name(name)));
+        }
     }
 
     /** A shared set with elements of a type. */
@@ -134,7 +152,26 @@ final class SharedTypes {
 
         @Override
         public List<E> all() {
-            return decodeAll(codec, state.view().set(name));
+            List<E> all = new ArrayList<>();
+            for (byte[] stored : state.view().set(name)) {
+                // A codec may change its array.
+                E element = decodeOrNull(codec, stored.clone());
+                if (element != null) {
+                    all.add(element);
+                    if (encodesDifferently(element, stored)) {
+                        state.log().elementEncodesDifferently(name);
+                    }
+                }
+            }
+            return all;
+        }
+
+        private boolean encodesDifferently(E element, byte[] stored) {
+            try {
+                return !Arrays.equals(codec.encode(element), stored);
+            } catch (RuntimeException onlyDecodes) {
+                return false;
+            }
         }
 
         @Override
@@ -156,6 +193,11 @@ final class SharedTypes {
         public CompletableFuture<Boolean> remove(E element) {
             Bytes content = encode(codec, "element", element);
             return state.writer().write(() -> new Write.SetRemove(KeyText.name(name), content), StateWriter::any);
+        }
+
+        @Override
+        public CompletableFuture<Void> clear() {
+            return state.writer().clear(() -> new Deletions(state, StateKind.SET, KeyText.name(name)));
         }
     }
 
@@ -181,6 +223,11 @@ final class SharedTypes {
                     .write(
                             () -> new Write.CounterAdd(KeyText.name(name), amount, millis(timeToLive)),
                             (entries, shared, now) -> Views.counter(shared.entries(), name, shared.wallMillis(now)));
+        }
+
+        @Override
+        public CompletableFuture<Void> clear() {
+            return state.writer().clear(() -> new Deletions(state, StateKind.COUNTER, KeyText.name(name)));
         }
     }
 
@@ -257,7 +304,7 @@ final class SharedTypes {
      *
      * @throws IllegalArgumentException if the time is too long
      */
-    private static long millis(Duration timeToLive) {
+    static long millis(Duration timeToLive) {
         try {
             long millis = timeToLive.toMillis();
             if (timeToLive.isNegative()) {

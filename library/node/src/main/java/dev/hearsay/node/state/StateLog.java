@@ -12,8 +12,12 @@ import dev.hearsay.node.runtime.ConditionList;
 import dev.hearsay.node.runtime.LogLimit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +34,16 @@ public final class StateLog {
 
     private static final double ROOMY = 0.75;
 
+    /** The largest collections are looked for again when the state's share of its limit has changed by so much. */
+    private static final double SURVEY_STEP = 0.05;
+
+    /** A sample of this size gives their shares to about a percent, without stalling the loop. */
+    private static final int SAMPLE = 8192;
+
+    private static final int LARGEST = 3;
+
     private static final String RAISE_LIMITS =
-            "raise maxEntries (state_max_entries), maxBytes (state_max_bytes) or the heap on all members";
+            "clear the collections that are not needed, or raise maxEntries (state_max_entries), maxBytes (state_max_bytes) or the heap on all members";
 
     private final String node;
     private final StateConfig config;
@@ -39,7 +51,10 @@ public final class StateLog {
     private final LogLimit cutLines = new LogLimit();
 
     private final List<Entry> returned = new ArrayList<>();
+    private final Set<String> warnedSets = new HashSet<>();
     private boolean nearlyFull;
+    private double surveyedShare;
+    private String largest = "";
 
     public StateLog(String node, StateConfig config, ConditionList conditions) {
         this.conditions = conditions;
@@ -78,23 +93,53 @@ public final class StateLog {
     }
 
     /** Warns when the state comes near a limit. */
-    public void onSize(StateVitals size) {
-        double share =
-                Math.max((double) size.entries() / config.maxEntries(), (double) size.bytes() / config.maxBytes());
-        if (!nearlyFull && share >= NEARLY_FULL) {
+    public void onSize(SharedState state) {
+        StateVitals size = state.vitals();
+        double ofEntries = (double) size.entries() / config.maxEntries();
+        double ofBytes = (double) size.bytes() / config.maxBytes();
+        double share = Math.max(ofEntries, ofBytes);
+        if (share >= NEARLY_FULL && (!nearlyFull || Math.abs(share - surveyedShare) >= SURVEY_STEP)) {
             nearlyFull = true;
+            surveyedShare = share;
+            largest = largest(state.sample(SAMPLE), ofBytes > ofEntries);
             conditions.raise(
                     ConditionKind.STATE_NEARLY_FULL,
                     "its shared state has reached 80 % of a limit, tombstones included. " + limits(),
                     RAISE_LIMITS);
         } else if (nearlyFull && share < ROOMY) {
             nearlyFull = false;
+            largest = "";
             conditions.clear(ConditionKind.STATE_NEARLY_FULL);
         }
     }
 
     private String limits() {
-        return "It holds at most " + config.maxEntries() + " entries and " + config.maxBytes() + " bytes";
+        return "It holds at most " + config.maxEntries() + " entries and " + config.maxBytes() + " bytes" + largest;
+    }
+
+    private static String largest(List<Entry> sample, boolean byBytes) {
+        Map<String, Long> sizes = new TreeMap<>();
+        sample.forEach(entry -> sizes.merge(collection(entry.id()), byBytes ? entry.bytes() : 1L, Long::sum));
+        long total = sizes.values().stream().mapToLong(Long::longValue).sum();
+        return sizes.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(LARGEST)
+                .map(each -> each.getKey() + " (" + Math.round(100.0 * each.getValue() / total) + " %)")
+                .collect(Collectors.joining(", ", ". The most " + (byBytes ? "bytes" : "entries") + " are in ", ""));
+    }
+
+    /** Warns once for each of the first sets whose codec does not give an element's stored bytes. Any thread. */
+    synchronized void elementEncodesDifferently(String set) {
+        if (warnedSets.size() < NAMED && warnedSets.add(set)) {
+            log.warn(
+                    "node '{}': an element of the set '{}' encodes to other bytes than are stored, so contains and remove do not find it. Its class or codec has probably changed: remove it through Codec.BYTES, and keep such values in a map by id",
+                    node,
+                    set);
+        }
+    }
+
+    private static String collection(EntryId id) {
+        return StateKind.text(id.kind()) + " '" + id.collection() + "'";
     }
 
     /** Logs the entries that have returned in this turn. */
@@ -156,7 +201,7 @@ public final class StateLog {
 
     private static String name(Entry entry) {
         EntryId id = entry.id();
-        String collection = StateKind.text(id.kind()) + " '" + id.collection() + "'";
+        String collection = collection(id);
         return id.key().length() == 0 ? collection : "'" + KeyText.text(id.key()) + "' in " + collection;
     }
 }

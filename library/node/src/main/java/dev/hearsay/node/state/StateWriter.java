@@ -62,16 +62,21 @@ final class StateWriter {
      * @param write makes it, or throws {@link IllegalArgumentException}, which fails the future
      */
     <T> CompletableFuture<T> write(Supplier<Write> write, Result<T> result) {
-        return post(() -> List.of(List.of(write.get())), result);
+        return post(() -> List.of(List.of(write.get())).iterator(), result);
     }
 
     /** Checks all puts, and then writes them slice by slice, like a writer that waits. Otherwise as {@link #write}. */
     CompletableFuture<Void> putAll(Supplier<List<Write.MapPut>> puts) {
-        return post(() -> checkedSlices(puts.get()), StateWriter::nothing);
+        return post(() -> checkedSlices(puts.get()).iterator(), StateWriter::nothing);
     }
 
-    private <T> CompletableFuture<T> post(Supplier<List<List<Write>>> slices, Result<T> result) {
-        CompletableFuture<T> promise = context.promises().make();
+    /** Clears a collection slice by slice, as {@link #putAll} fills one. */
+    CompletableFuture<Void> clear(Supplier<Deletions> deletions) {
+        return post(deletions::get, StateWriter::nothing);
+    }
+
+    private <T> CompletableFuture<T> post(Supplier<Iterator<List<Write>>> slices, Result<T> result) {
+        CompletableFuture<T> promise = context.promises().makeForWrite();
         try {
             context.loop().command(new Call<>(slices.get(), result, promise));
         } catch (IllegalArgumentException e) {
@@ -120,8 +125,8 @@ final class StateWriter {
 
         private long backlog;
 
-        Call(List<List<Write>> slices, Result<T> result, CompletableFuture<T> promise) {
-            this.slices = slices.iterator();
+        Call(Iterator<List<Write>> slices, Result<T> result, CompletableFuture<T> promise) {
+            this.slices = slices;
             this.result = result;
             this.promise = promise;
         }

@@ -1,0 +1,102 @@
+package dev.hearsay.node.state;
+
+import static java.util.Objects.requireNonNull;
+
+import dev.hearsay.core.Bytes;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.node.callback.EventBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The news that waits for one watcher. The oldest is kept change by change. Behind that, each key has one place, which
+ * holds its latest change. So memory follows the number of keys, however often they change.
+ *
+ * <p>A <i>transient</i> key came and went while it waited. Its deletion is delivered, because the watcher may have read
+ * the key meanwhile. But the state's limits do not bound such keys, so beyond a bound of their own they are dropped.
+ */
+final class ConflatingBuffer implements EventBuffer<StateNews> {
+    /** A key's latest news, and the value that the watcher has last been told. */
+    private record Latest(StateNews news, @Nullable Bytes told) {
+        /** Returns the memory that this takes if the key is transient, and otherwise 0. */
+        long transientBytes() {
+            if (told != null
+                    || !(news instanceof StateNews.Changed last)
+                    || last.change().after() != null) {
+                return 0;
+            }
+            return (long) Entry.OVERHEAD_BYTES
+                    + last.change().key().length()
+                    + requireNonNull(last.change().before()).length();
+        }
+
+        StateNews merged() {
+            return news instanceof StateNews.Changed last && transientBytes() == 0 ? last.withBefore(told) : news;
+        }
+    }
+
+    private final int maxExact;
+    private final long maxTransientBytes;
+    private final Deque<StateNews> exact = new ArrayDeque<>();
+    private final Map<EntryId, Latest> conflated = new LinkedHashMap<>();
+    private long transientBytes;
+
+    ConflatingBuffer(int maxExact, long maxTransientBytes) {
+        this.maxExact = maxExact;
+        this.maxTransientBytes = maxTransientBytes;
+    }
+
+    @Override
+    public int add(StateNews news) {
+        if (exact.size() < maxExact) {
+            exact.add(news);
+            return 0;
+        }
+        EntryId subject = news.subject();
+        Latest earlier = conflated.get(subject);
+        if (earlier == null) {
+            conflated.put(
+                    subject,
+                    new Latest(
+                            news,
+                            news instanceof StateNews.Changed first
+                                    ? first.change().before()
+                                    : null));
+            return 0;
+        }
+        Latest latest = new Latest(news, earlier.told);
+        transientBytes -= earlier.transientBytes();
+        if (transientBytes + latest.transientBytes() > maxTransientBytes) {
+            conflated.remove(subject);
+            return 2;
+        }
+        transientBytes += latest.transientBytes();
+        conflated.put(subject, latest);
+        // Skipped progress is no gap.
+        return news instanceof StateNews.Changed ? 1 : 0;
+    }
+
+    @Override
+    public @Nullable StateNews poll() {
+        StateNews next = exact.poll();
+        // The exact part stays full while any news is conflated, so that later news cannot overtake it.
+        if (!conflated.isEmpty()) {
+            Iterator<Latest> oldest = conflated.values().iterator();
+            Latest latest = oldest.next();
+            oldest.remove();
+            transientBytes -= latest.transientBytes();
+            exact.add(latest.merged());
+        }
+        return next;
+    }
+
+    @Override
+    public int size() {
+        return exact.size() + conflated.size();
+    }
+}

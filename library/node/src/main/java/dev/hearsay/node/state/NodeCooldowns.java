@@ -1,0 +1,185 @@
+package dev.hearsay.node.state;
+
+import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.internal.CooldownStore;
+import dev.hearsay.api.lease.Cooldowns;
+import dev.hearsay.api.lease.LeaseException;
+import dev.hearsay.core.state.Entry;
+import dev.hearsay.core.state.EntryId;
+import dev.hearsay.core.state.StateKind;
+import dev.hearsay.core.state.Write;
+import dev.hearsay.node.callback.Promises;
+import dev.hearsay.node.feature.Feature;
+import dev.hearsay.node.feature.FeatureContext;
+import dev.hearsay.node.request.Requests;
+import dev.hearsay.wire.Capability;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node's cooldowns: entries of shared state, whose reads and writes wait for a {@link CooldownQuorum}. Both are the same
+ * {@link CooldownExchange}. A write changes the local entry before it, and a read looks at the local entry after it.
+ */
+public final class NodeCooldowns implements CooldownStore, Feature {
+    /** How often a call asks again, and looks whether silent members have failed. A guess. */
+    private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** As long as a claim waits. */
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final FeatureContext context;
+    private final NodeSharedState state;
+    private final CooldownExchange exchange;
+    private final String map;
+
+    /** Starts nothing. Any thread. */
+    public NodeCooldowns(FeatureContext context, @Nullable StateStore store) {
+        String group = context.setup().voters().group();
+        this.context = context;
+        this.state = context.feature(NodeSharedState.class);
+        this.exchange = new CooldownExchange(context, state, store);
+        this.map = group.isEmpty() ? Cooldowns.MAP : Cooldowns.MAP + "." + group;
+    }
+
+    /** Lets the node answer for the cooldowns of others. */
+    public static void answer(FeatureContext context, Requests requests) {
+        requests.register(
+                CooldownExchange.REQUEST,
+                request -> context.feature(NodeCooldowns.class).exchange.answer(request.payload()));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isActive(String name) {
+        EntryId id = id(name);
+        String failure = "cannot tell whether '" + name + "' has a cooldown: ";
+        if (state.value(id) != null) {
+            return CompletableFuture.completedFuture(true);
+        }
+        if (!state.config().enabled()) {
+            return CompletableFuture.failedFuture(
+                    new LeaseException(failure + "this member's shared state is switched off"));
+        }
+        CompletableFuture<Boolean> result = context.promises().make();
+        confirm(id, result, failure, () -> context.promises().complete(result, state.value(id) != null));
+        return result;
+    }
+
+    @Override
+    public CompletableFuture<Void> start(String name, Duration time) {
+        EntryId id = id(name);
+        boolean isNew = state.value(id) == null;
+        // On the loop. A write that the disk has refused is among them, as it still spreads.
+        List<Entry> written = new ArrayList<>();
+        CompletableFuture<Boolean> stored =
+                state.writer().write(() -> write(id, time), (entries, core, now) -> written.addAll(entries));
+        CompletableFuture<Void> result = context.promises().makeForWrite();
+        var unused = Promises.outcome(stored).whenComplete((done, failure) -> {
+            if (failure == null) {
+                confirm(
+                        id,
+                        result,
+                        "cannot record the cooldown of '" + name + "': ",
+                        () -> context.promises().complete(result, null));
+            } else {
+                context.promises().fail(result, failure);
+            }
+        });
+        var unusedUndo = Promises.outcome(result).whenComplete((done, failure) -> {
+            if (failure != null && isNew) {
+                context.loop().command(() -> written.forEach(this::takeBack));
+            }
+        });
+        return result;
+    }
+
+    private Write write(EntryId id, Duration time) {
+        return time.compareTo(Duration.ofMillis(1)) < 0
+                ? new Write.MapRemove(map, id.key())
+                : new Write.MapPut(map, id.key(), KeyText.bytes(context.name()), SharedTypes.millis(time));
+    }
+
+    /** Deletes only that version: the next holder may have started a cooldown of its own meanwhile. */
+    private void takeBack(Entry version) {
+        var unused = state.writer().write(() -> new Write.Delete(version), StateWriter::nothing);
+    }
+
+    private EntryId id(String name) {
+        return EntryId.first(StateKind.MAP, map, KeyText.bytes(name));
+    }
+
+    /** Runs the action once a quorum has confirmed the entry. Otherwise the result fails with that text and the reason. */
+    private void confirm(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
+        context.loop().command(() -> new Round(id, result, failure, onReached).onTick());
+    }
+
+    private List<String> voters() {
+        return context.setup().voters().names().stream()
+                .filter(voter -> context.members()
+                        .find(voter)
+                        .map(NodeCooldowns::sharesState)
+                        .orElse(true))
+                .toList();
+    }
+
+    /** Returns the live members that share state, by name. */
+    private List<String> liveMembers() {
+        return context.members().all().stream()
+                .filter(member -> member.status().live() && sharesState(member))
+                .map(ClusterMember::name)
+                .sorted()
+                .toList();
+    }
+
+    private static boolean sharesState(ClusterMember member) {
+        return member.capabilities().contains(Capability.STATE);
+    }
+
+    /** One call's wait for its quorum. On the loop. */
+    private final class Round {
+        private final EntryId id;
+        private final CompletableFuture<?> result;
+        private final String failure;
+        private final Runnable onReached;
+        private final CooldownQuorum quorum = new CooldownQuorum(voters());
+        private final long deadline = context.loop().nanoTime() + TIMEOUT_NANOS;
+        private boolean ended;
+
+        Round(EntryId id, CompletableFuture<?> result, String failure, Runnable onReached) {
+            this.id = id;
+            this.result = result;
+            this.failure = failure;
+            this.onReached = onReached;
+        }
+
+        void onTick() {
+            advance(true);
+            if (!ended) {
+                context.loop().schedule(this::onTick, RETRY_NANOS);
+            }
+        }
+
+        private void advance(boolean retry) {
+            ended |= result.isDone() || context.loop().stopped();
+            if (ended) {
+                return;
+            }
+            for (String member : quorum.toAsk(liveMembers(), retry)) {
+                exchange.ask(member, id, standing -> {
+                    quorum.onAnswer(member, standing);
+                    advance(false);
+                });
+            }
+            if (quorum.isReached()) {
+                ended = true;
+                onReached.run();
+            } else if (quorum.isLost() || context.loop().nanoTime() - deadline >= 0) {
+                ended = true;
+                context.promises().fail(result, new LeaseException(failure + quorum.problem()));
+            }
+        }
+    }
+}
