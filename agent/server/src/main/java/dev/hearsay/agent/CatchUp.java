@@ -63,4 +63,9 @@ public final class CatchUp implements Cluster.Listener {
     public synchronized void onReach(Reach reach) {
         listener.onReach(reach);
     }
+
+    @Override
+    public synchronized void onMissed(long events) {
+        listener.onMissed(events);
+    }
 }

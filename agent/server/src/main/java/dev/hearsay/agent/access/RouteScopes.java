@@ -42,7 +42,7 @@ public final class RouteScopes {
                 state/sets/{set}/{element} state/registers/{name}""");
         OWN.add(Scope.ADMIN, "DELETE", """
                 agent/maintenance state/facts/{name} state/maps/{map}/{key} state/sets/{set}/{element}
-                state/registers/{name} models/{name}""");
+                state/maps/{map} state/sets/{set} state/counters/{name} state/registers/{name} models/{name}""");
 
         CONSUL.add(Scope.READ, "GET", """
                 status/leader status/peers agent/self agent/members agent/services agent/service/ agent/checks

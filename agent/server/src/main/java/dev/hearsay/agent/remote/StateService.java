@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class StateService {
+    /** Ends the error of a write whose outcome is unknown. */
+    public static final String MAY_BE_APPLIED = ": the write may have been applied";
+
     private static final int PAGE_ITEMS = 256;
 
     private final Cluster cluster;
@@ -124,20 +127,33 @@ public final class StateService {
         };
     }
 
+    /** Deletes a map, set, counter or register; completes with whether it had content. */
+    public CompletableFuture<Boolean> clear(StateType type, String name) {
+        StateView view = state().snapshot();
+        boolean there = view instanceof EntriesView entries
+                ? entries.size(type.kind(), name) > 0
+                : view.names(type).contains(name);
+        CompletableFuture<Void> cleared = switch (type) {
+            case MAP -> state().map(name, Codec.BYTES).clear();
+            case SET -> state().set(name, Codec.BYTES).clear();
+            case COUNTER -> state().counter(name).clear();
+            case REGISTER -> state().register(name, Codec.BYTES).clear();
+            case FACT -> throw new IllegalArgumentException("facts end with their member");
+        };
+        return cleared.thenApply(done -> there);
+    }
+
     /** Takes out what stands there; completes with whether there was something. */
     public CompletableFuture<Boolean> remove(Place at) {
         return switch (at.type()) {
             case MAP -> state().map(at.collection(), Codec.BYTES).remove(at.keyText());
             case SET ->
                 state().set(at.collection(), Codec.BYTES).remove(at.key().toArray());
-            case FACT, REGISTER -> {
+            case FACT -> {
                 boolean there = !values(at).isEmpty();
-                CompletableFuture<Void> removed = at.type() == StateType.FACT
-                        ? state().removeFact(at.keyText())
-                        : state().register(at.collection(), Codec.BYTES).clear();
-                yield removed.thenApply(done -> there);
+                yield state().removeFact(at.keyText()).thenApply(done -> there);
             }
-            case COUNTER -> throw new IllegalArgumentException("a counter is added to");
+            case COUNTER, REGISTER -> clear(at.type(), at.collection());
         };
     }
 }

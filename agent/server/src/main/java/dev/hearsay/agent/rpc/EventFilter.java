@@ -14,9 +14,11 @@ import java.util.Set;
  *
  * <p>Hearsay adds {@code member-suspect}, {@code member-refute} and {@code member-damp}. They are not part of {@code *}: a
  * tool made for Serf never sees an event that Serf does not have. A stream that asks for one of them also gets {@code By} in
- * its events, the name of the accuser.
+ * its events, the name of the accuser. Likewise only a stream that asks for {@value #GAP} is told of events that it has lost.
  */
 final class EventFilter {
+    static final String GAP = "gap";
+
     private final Set<String> wanted;
     private final boolean extended;
 
@@ -41,6 +43,7 @@ final class EventFilter {
                 wanted.add(name.substring(0, name.length() - 1));
             } else if (EventNames.SERF.contains(name)
                     || EventNames.OWN.contains(name)
+                    || name.equals(GAP)
                     || name.startsWith(EventNames.USER + ":")
                     || name.startsWith(EventNames.QUERY + ":")) {
                 wanted.add(name);
@@ -65,6 +68,10 @@ final class EventFilter {
     /** Returns whether this stream wants it. */
     boolean wants(IncomingQuery query) {
         return wanted.contains(EventNames.QUERY) || wanted.contains(EventNames.QUERY + ":" + query.name());
+    }
+
+    boolean wantsGaps() {
+        return wanted.contains(GAP);
     }
 
     /** Returns whether the client asked for events that only Hearsay has. */

@@ -46,7 +46,8 @@ import org.jspecify.annotations.Nullable;
  * {@code Number}; with one, {@code Key} and {@code Value} as far as the type has them. While {@code More} is true,
  * another header and body follow. All come from one snapshot</td></tr>
  * <tr><td>{@code state-write}</td> <td>{@code Operation}: {@code fact-put}, {@code fact-delete}, {@code map-put},
- * {@code map-delete}, {@code set-add}, {@code set-remove}, {@code counter-add}, {@code register-set} or
+ * {@code map-delete}, {@code set-add}, {@code set-remove}, {@code counter-add}, {@code register-set},
+ * {@code map-clear}, {@code set-clear}, {@code counter-clear} or
  * {@code register-clear}. {@code Collection}, {@code Key}, {@code Value}, {@code Amount}, {@code TimeToLive} in
  * nanoseconds, as far as it needs them</td> <td>{@code Changed}, false if what was to be removed was not there;
  * {@code Number}, the value of a counter after that</td></tr>
@@ -118,6 +119,9 @@ final class RpcState {
             State state = state();
             StateRequest.Operation operation = request.operation();
             StateType type = operation.type();
+            if (operation.clears()) {
+                return map("Changed", await(states.clear(type, request.neededText("Collection"))));
+            }
             if (type == StateType.COUNTER) {
                 String name = request.neededText("Collection");
                 return map(
@@ -300,8 +304,12 @@ final class RpcState {
 
     /** Waits until it is done; what breaks a limit is thrown as it is. */
     private static <T> T await(CompletableFuture<T> write) throws RpcException {
-        Optional<Throwable> failure =
-                RpcActions.await(write.handle((done, failed) -> Optional.<Throwable>ofNullable(failed)));
+        Optional<Throwable> failure;
+        try {
+            failure = RpcActions.await(write.handle((done, failed) -> Optional.<Throwable>ofNullable(failed)));
+        } catch (RpcException gaveUp) {
+            throw new RpcException(gaveUp.getMessage() + StateService.MAY_BE_APPLIED);
+        }
         if (failure.isEmpty()) {
             return write.join();
         }

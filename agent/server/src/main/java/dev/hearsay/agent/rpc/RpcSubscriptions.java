@@ -1,6 +1,7 @@
 package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
+import static java.util.Objects.requireNonNull;
 
 import dev.hearsay.agent.DaemonThreads;
 import dev.hearsay.agent.EventNames;
@@ -11,13 +12,17 @@ import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.QueryRequest;
 import dev.hearsay.api.UserEvent;
+import dev.hearsay.node.runtime.LogLimit;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What one client waits for: streams of events and of changes of state, at most one monitor, and answers to its queries, each known by the sequence number
@@ -28,6 +33,8 @@ final class RpcSubscriptions implements AutoCloseable {
     static final int MAX_STREAMS = 16;
     /** Most queries of one client at a time; each holds a thread until it ends. */
     static final int MAX_QUERIES = 64;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RpcSubscriptions.class);
 
     private final RpcServer.Context context;
     private final RpcSession.Sender sender;
@@ -51,7 +58,10 @@ final class RpcSubscriptions implements AutoCloseable {
     SendQueue stream(long seq, RpcMap body) throws RpcException {
         EventFilter filter = EventFilter.parse(body.text("Type"));
         refuseOneMore(seq);
-        SendQueue queue = queue("rpc-stream", seq);
+        SendQueue queue = queue(
+                "rpc-stream",
+                filter.wantsGaps() ? sender(seq) : loggingGaps(sender(seq)),
+                lost -> SendQueue.Item.of(map("Event", EventFilter.GAP, "Gap", lost)));
         return register(seq, queue, context.cluster().listen(new Events(filter, queue, pending)));
     }
 
@@ -62,7 +72,7 @@ final class RpcSubscriptions implements AutoCloseable {
      */
     SendQueue watchState(long seq, RpcMap body) throws RpcException {
         refuseOneMore(seq);
-        SendQueue queue = new SendQueue("rpc-state-watch", sender(seq), context.figures().dropped, RpcState::gap);
+        SendQueue queue = queue("rpc-state-watch", sender(seq), RpcState::gap);
         return register(seq, queue, context.state().watch(new StateRequest(body), queue));
     }
 
@@ -128,7 +138,11 @@ final class RpcSubscriptions implements AutoCloseable {
         if (monitorSeq != null) {
             throw new RpcException("Monitor already exists");
         }
-        SendQueue queue = queue("rpc-monitor", seq);
+        SendQueue queue = queue(
+                "rpc-monitor",
+                sender(seq),
+                lost -> SendQueue.Item.of(
+                        map("Log", "[WARN] agent: this monitor is too slow, and has missed " + lost + " lines")));
         Consumer<LogLine> subscriber = line -> {
             if (line.level().compareTo(least) >= 0) {
                 queue.offer(SendQueue.Item.of(map("Log", line.text())));
@@ -199,8 +213,21 @@ final class RpcSubscriptions implements AutoCloseable {
         monitorSeq = null;
     }
 
-    private SendQueue queue(String name, long seq) {
-        return new SendQueue(name, sender(seq), context.figures().dropped, null);
+    private SendQueue queue(String name, SendQueue.Sink sink, LongFunction<SendQueue.Item> gap) {
+        return new SendQueue(name, sink, context.figures().dropped, gap);
+    }
+
+    /** Returns a sink that logs gaps instead of sending them, because Serf's clients know no such event. */
+    private static SendQueue.Sink loggingGaps(SendQueue.Sink client) {
+        LogLimit lines = new LogLimit();
+        return item -> {
+            Object lost = requireNonNull(item.body()).get("Gap");
+            if (lost == null) {
+                client.send(item);
+            } else if (lines.pass(System.nanoTime())) {
+                LOG.warn("A slow RPC stream has missed {} events{}", lost, lines.takeHeldBack());
+            }
+        };
     }
 
     private SendQueue.Sink sender(long seq) {
@@ -218,6 +245,11 @@ final class RpcSubscriptions implements AutoCloseable {
                 item.put("Members", List.<RpcEncoder.Packable>of(RpcMember.of(event.member())::write));
                 queue.offer(SendQueue.Item.of(item));
             }
+        }
+
+        @Override
+        public void onMissed(long events) {
+            queue.drop(events);
         }
 
         @Override

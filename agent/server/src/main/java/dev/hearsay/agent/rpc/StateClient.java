@@ -2,6 +2,7 @@ package dev.hearsay.agent.rpc;
 
 import static dev.hearsay.agent.rpc.RpcEncoder.map;
 
+import dev.hearsay.agent.remote.StateService;
 import dev.hearsay.api.StateBackup.Existing;
 import dev.hearsay.api.StateBackup.Imported;
 import dev.hearsay.api.StateType;
@@ -122,9 +123,9 @@ public final class StateClient {
         return write("register-set", map("Collection", name, "Value", value, "TimeToLive", timeToLive.toNanos()));
     }
 
-    /** Empties a register. */
-    public Written clear(String name) throws IOException, RpcException {
-        return write("register-clear", map("Collection", name));
+    /** Deletes a map, set, counter or register. */
+    public Written clear(StateType type, String name) throws IOException, RpcException {
+        return write(type.text() + "-clear", map("Collection", name));
     }
 
     /**
@@ -185,7 +186,11 @@ public final class StateClient {
 
     private Written write(String operation, Map<String, @Nullable Object> fields) throws IOException, RpcException {
         fields.put("Operation", operation);
-        RpcMap reply = agent.call(RpcCommand.STATE_WRITE, fields);
-        return new Written(reply.flag("Changed"), reply.number("Number"));
+        try {
+            RpcMap reply = agent.call(RpcCommand.STATE_WRITE, fields);
+            return new Written(reply.flag("Changed"), reply.number("Number"));
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + StateService.MAY_BE_APPLIED, e);
+        }
     }
 }

@@ -31,7 +31,10 @@ final class StateRequest {
         SET_REMOVE(StateType.SET),
         COUNTER_ADD(StateType.COUNTER),
         REGISTER_SET(StateType.REGISTER),
-        REGISTER_CLEAR(StateType.REGISTER);
+        REGISTER_CLEAR(StateType.REGISTER),
+        MAP_CLEAR(StateType.MAP),
+        SET_CLEAR(StateType.SET),
+        COUNTER_CLEAR(StateType.COUNTER);
 
         private final StateType type;
 
@@ -45,7 +48,12 @@ final class StateRequest {
 
         /** Returns whether it takes something out. */
         boolean removes() {
-            return this == FACT_DELETE || this == MAP_DELETE || this == SET_REMOVE || this == REGISTER_CLEAR;
+            return this == FACT_DELETE || this == MAP_DELETE || this == SET_REMOVE;
+        }
+
+        /** Returns whether it deletes a whole collection. */
+        boolean clears() {
+            return this == MAP_CLEAR || this == SET_CLEAR || this == COUNTER_CLEAR || this == REGISTER_CLEAR;
         }
 
         private String text() {

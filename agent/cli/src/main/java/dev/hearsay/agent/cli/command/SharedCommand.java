@@ -3,6 +3,10 @@ package dev.hearsay.agent.cli.command;
 import dev.hearsay.agent.cli.args.UsageException;
 import dev.hearsay.agent.cli.args.Verb;
 import dev.hearsay.agent.lean.GoJson;
+import dev.hearsay.agent.rpc.RpcException;
+import dev.hearsay.agent.rpc.StateClient;
+import dev.hearsay.api.StateType;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +97,12 @@ public abstract class SharedCommand extends FormattedCommand {
             err.println("Warning: " + missing);
         }
         return done(text, changed);
+    }
+
+    /** Deletes the collection that the first argument names. */
+    protected final int clear(StateClient state, StateType type) throws IOException, RpcException {
+        String collection = type.text() + " '" + arg(0) + "'";
+        return gone("Cleared " + collection, state.clear(type, arg(0)).changed(), collection + " was empty");
     }
 
     /** Reports that something is missing, and returns the exit code for that. */

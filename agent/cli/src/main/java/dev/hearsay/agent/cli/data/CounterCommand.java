@@ -21,8 +21,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "counter",
         sortOptions = false,
-        customSynopsis = {"hearsay counter get [options] NAME", "   or: hearsay counter add [options] NAME [AMOUNT]"},
-        description = {"", "Reads and changes counters that all members share. Concurrent additions all count.", ""},
+        customSynopsis = {
+            "hearsay counter get [options] NAME",
+            "   or: hearsay counter add [options] NAME [AMOUNT]",
+            "   or: hearsay counter clear [options] NAME"
+        },
+        description = {
+            "",
+            "Reads and changes counters that all members share. Concurrent additions all count. clear deletes a counter, but a member that adds at the same time keeps its whole count.",
+            ""
+        },
         footer = {
             "",
             "Examples:",
@@ -31,13 +39,15 @@ import picocli.CommandLine.Parameters;
             "  hearsay counter get credit"
         })
 public final class CounterCommand extends SharedCommand {
-    private static final List<Verb> VERBS =
-            List.of(Verb.of("get", "NAME", "reading counter"), Verb.of("add", "NAME [AMOUNT]", "writing counter"));
+    private static final List<Verb> VERBS = List.of(
+            Verb.of("get", "NAME", "reading counter"),
+            Verb.of("add", "NAME [AMOUNT]", "writing counter"),
+            Verb.of("clear", "NAME", "writing counter"));
 
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
-            paramLabel = "get|add",
+            paramLabel = "get|add|clear",
             description = "What to do. AMOUNT is a whole number, 1 by default. A negative one subtracts.")
     private final List<String> words = new ArrayList<>();
 
@@ -64,6 +74,9 @@ public final class CounterCommand extends SharedCommand {
     @Override
     protected int run(RpcClient agent) throws IOException, RpcException {
         StateClient state = agent.state();
+        if (verb().equals("clear")) {
+            return clear(state, StateType.COUNTER);
+        }
         String name = arg(0);
         long value = verb().equals("add")
                 ? state.count(name, amount).number()

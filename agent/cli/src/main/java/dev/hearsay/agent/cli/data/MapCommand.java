@@ -25,11 +25,12 @@ import picocli.CommandLine.Parameters;
             "hearsay map [list] [options] MAP",
             "   or: hearsay map get [options] MAP KEY",
             "   or: hearsay map put [options] MAP KEY VALUE",
-            "   or: hearsay map delete [options] MAP KEY"
+            "   or: hearsay map delete [options] MAP KEY",
+            "   or: hearsay map clear [options] MAP"
         },
         description = {
             "",
-            "Reads and changes maps that all members share. The later write to a key wins. Reads show this agent's copy, and writes reach the other members a moment later.",
+            "Reads and changes maps that all members share. The later write to a key wins. Reads show this agent's copy, and writes reach the other members a moment later. clear deletes all keys that this agent has.",
             ""
         },
         footer = {
@@ -47,7 +48,8 @@ public final class MapCommand extends ValueCommand {
             Verb.of("list", "MAP", "reading map"),
             Verb.of("get", "MAP KEY", "reading map"),
             Verb.of("put", "MAP KEY VALUE", "writing map"),
-            Verb.of("delete", "MAP KEY", "writing map"));
+            Verb.of("delete", "MAP KEY", "writing map"),
+            Verb.of("clear", "MAP", "writing map"));
 
     @Option(
             names = "-ttl",
@@ -58,7 +60,7 @@ public final class MapCommand extends ValueCommand {
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
-            paramLabel = "list|get|put|delete",
+            paramLabel = "list|get|put|delete|clear",
             description = "What to do. Default: list.")
     private final List<String> words = new ArrayList<>();
 
@@ -71,7 +73,8 @@ public final class MapCommand extends ValueCommand {
 
     @Override
     protected void check() throws UsageException {
-        choose(words, "list");
+        // Alone, the word is the name of a map.
+        choose(words.equals(List.of("clear")) ? List.of("list", "clear") : words, "list");
         only("-ttl", !ttlFlag.isEmpty(), "put");
         fileOnly("put");
         timeToLive = timeToLive(ttlFlag);
@@ -90,6 +93,7 @@ public final class MapCommand extends ValueCommand {
                 state.put(map, key, value, timeToLive);
                 yield done("Put '" + ValueText.cell(key) + "' into map '" + map + "'");
             }
+            case "clear" -> clear(state, StateType.MAP);
             default ->
                 gone(
                         "Deleted '" + ValueText.cell(key) + "' from map '" + map + "'",

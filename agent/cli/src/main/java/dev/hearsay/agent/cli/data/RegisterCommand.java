@@ -82,11 +82,7 @@ public final class RegisterCommand extends ValueCommand {
                 state.set(name, value, timeToLive);
                 yield done("Set register '" + name + "'");
             }
-            default ->
-                gone(
-                        "Cleared register '" + name + "'",
-                        state.clear(name).changed(),
-                        "register '" + name + "' was empty");
+            default -> clear(state, StateType.REGISTER);
         };
     }
 

@@ -29,11 +29,12 @@ import picocli.CommandLine.Parameters;
             "hearsay set list [options] SET",
             "   or: hearsay set contains [options] SET ELEMENT",
             "   or: hearsay set add [options] SET ELEMENT",
-            "   or: hearsay set remove [options] SET ELEMENT"
+            "   or: hearsay set remove [options] SET ELEMENT",
+            "   or: hearsay set clear [options] SET"
         },
         description = {
             "",
-            "Reads and changes sets that all members share. An element that is added and removed at the same time stays.",
+            "Reads and changes sets that all members share. An element that is added and removed at the same time stays. clear removes all elements that this agent has.",
             ""
         },
         footer = {
@@ -50,7 +51,8 @@ public final class SetCommand extends ValueCommand {
             Verb.of("list", "SET", "reading set"),
             Verb.of("contains", "SET ELEMENT", "reading set"),
             Verb.of("add", "SET ELEMENT", "writing set"),
-            Verb.of("remove", "SET ELEMENT", "writing set"));
+            Verb.of("remove", "SET ELEMENT", "writing set"),
+            Verb.of("clear", "SET", "writing set"));
 
     @Option(
             names = "-ttl",
@@ -61,7 +63,7 @@ public final class SetCommand extends ValueCommand {
     @Parameters(
             arity = "0..*",
             hideParamSyntax = true,
-            paramLabel = "list|contains|add|remove",
+            paramLabel = "list|contains|add|remove|clear",
             description = "What to do.")
     private final List<String> words = new ArrayList<>();
 
@@ -78,7 +80,7 @@ public final class SetCommand extends ValueCommand {
         only("-ttl", !ttlFlag.isEmpty(), "add");
         fileOnly("contains", "add", "remove");
         timeToLive = timeToLive(ttlFlag);
-        element = verb().equals("list") ? element : value(1);
+        element = verb().equals("list") || verb().equals("clear") ? element : value(1);
     }
 
     @Override
@@ -93,6 +95,7 @@ public final class SetCommand extends ValueCommand {
                 state.add(set, element, timeToLive);
                 yield done("Added " + shown + " to set '" + set + "'");
             }
+            case "clear" -> clear(state, StateType.SET);
             default ->
                 gone(
                         "Removed " + shown + " from set '" + set + "'",

@@ -14,6 +14,7 @@ import dev.hearsay.agent.http.server.Route;
 import dev.hearsay.agent.remote.StateService.Place;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateType;
 import dev.hearsay.core.Bytes;
 import java.io.IOException;
 import java.util.List;
@@ -62,6 +63,12 @@ final class CounterRoutes {
         return List.of(
                 Route.of(GET, "/v1/state/counters/{name}", "What all have counted", this::count)
                         .answers(200, CounterBody.class),
+                Route.of(
+                                DELETE,
+                                "/v1/state/counters/{name}",
+                                "Deletes a whole counter, as far as it is known here",
+                                this::clear)
+                        .answers(200, WrittenBody.class),
                 Route.of(POST, "/v1/state/counters/{name}/add", "Adds to a counter, or subtracts from it", this::add)
                         .takes(CountBody.class)
                         .answers(200, CounterBody.class),
@@ -112,6 +119,10 @@ final class CounterRoutes {
     private void put(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         asked.put(asked.register("name"));
+    }
+
+    private void clear(Call call) throws Problem, IOException {
+        new StateCall(cluster, call).clear(StateType.COUNTER, "name");
     }
 
     private void delete(Call call) throws Problem, IOException {

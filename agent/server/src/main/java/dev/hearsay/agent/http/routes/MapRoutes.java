@@ -45,6 +45,8 @@ final class MapRoutes {
                         .parameter("limit", "most keys, 1 to 1000; 100 by default")
                         .parameter("cursor", "'next' of the previous answer")
                         .answers(200, MapBody.class),
+                Route.of(DELETE, "/v1/state/maps/{map}", "Deletes a whole map, as far as it is known here", this::clear)
+                        .answers(200, WrittenBody.class),
                 Route.of(GET, "/v1/state/maps/{map}/{key}", "The value of a key of a map", this::get)
                         .answers(200, EntryBody.class)
                         .answersRaw(),
@@ -73,6 +75,10 @@ final class MapRoutes {
     private void put(Call call) throws Problem, IOException {
         StateCall asked = new StateCall(cluster, call);
         asked.put(key(asked));
+    }
+
+    private void clear(Call call) throws Problem, IOException {
+        new StateCall(cluster, call).clear(StateType.MAP, "map");
     }
 
     private void delete(Call call) throws Problem, IOException {

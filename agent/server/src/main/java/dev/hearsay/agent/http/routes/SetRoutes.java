@@ -69,6 +69,8 @@ final class SetRoutes {
                         .parameter("limit", "most elements, 1 to 1000; 100 by default")
                         .parameter("cursor", "'next' of the previous answer")
                         .answers(200, SetBody.class),
+                Route.of(DELETE, "/v1/state/sets/{set}", "Deletes a whole set, as far as it is known here", this::clear)
+                        .answers(200, WrittenBody.class),
                 Route.of(POST, "/v1/state/sets/{set}/add", "Adds an element of any bytes to a set", this::addAny)
                         .takes(AddElement.class)
                         .answers(200, WrittenBody.class),
@@ -117,6 +119,10 @@ final class SetRoutes {
         AddElement body = call.body(AddElement.class);
         StateCall asked = new StateCall(cluster, call);
         asked.add(asked.element(body.element(), body.elementBase64()), body.ttl());
+    }
+
+    private void clear(Call call) throws Problem, IOException {
+        new StateCall(cluster, call).clear(StateType.SET, "set");
     }
 
     private void delete(Call call) throws Problem, IOException {

@@ -182,6 +182,23 @@ final class StateCall {
         call.reply(200, new WrittenBody(true));
     }
 
+    /**
+     * Deletes the collection that the path names, and says so.
+     *
+     * @throws Problem 404 if it is empty
+     */
+    void clear(StateType type, String part) throws Problem, IOException {
+        // Routes ignore a last slash, but here it may be a script's empty key.
+        if (call.path().endsWith("/")) {
+            throw Problem.invalid(
+                    part, "is followed by an empty key: leave out the last slash to delete the whole " + type.text());
+        }
+        if (!await(states.clear(type, name(part)))) {
+            throw new Problem(404, "not_found", "the " + type.text() + " is empty");
+        }
+        call.reply(200, new WrittenBody(true));
+    }
+
     private static Problem absent(StateType type) {
         String what = switch (type) {
             case FACT -> "this agent has no fact with that key";
@@ -278,7 +295,7 @@ final class StateCall {
                     "the write has taken place and spreads, but this agent could not keep it in its file: " + message);
         } else if (cause instanceof IllegalStateException) {
             return cluster.closed().isDone()
-                    ? new Problem(503, "shutting_down", "the agent is shutting down")
+                    ? new Problem(503, "shutting_down", "the agent is shutting down" + call.outcome())
                     : new Problem(507, storageCode, message);
         }
         return null;

@@ -102,7 +102,7 @@ public final class Call {
         return token;
     }
 
-    String path() {
+    public String path() {
         return head.path();
     }
 
@@ -252,11 +252,18 @@ public final class Call {
             throw problem == null ? refusal(e) : problem;
         } catch (TimeoutException e) {
             future.cancel(false);
-            throw new Problem(504, "timeout", "not done within " + PATIENCE.toSeconds() + " s");
+            throw new Problem(504, "timeout", "not done within " + PATIENCE.toSeconds() + " s" + outcome());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new Problem(503, "shutting_down", "the agent is shutting down");
+            throw new Problem(503, "shutting_down", "the agent is shutting down" + outcome());
         }
+    }
+
+    /** Returns the end of the error for a request that the agent has begun, and no longer waits for. */
+    public String outcome() {
+        return head.method().equals(HttpMethod.GET) || head.method().equals(HttpMethod.HEAD)
+                ? ""
+                : ": the request may have been applied";
     }
 
     /** Turns the failure of a future into a problem. */

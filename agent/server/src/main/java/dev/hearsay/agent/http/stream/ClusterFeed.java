@@ -103,6 +103,11 @@ public final class ClusterFeed implements Cluster.Listener {
                         query.time()));
     }
 
+    @Override
+    public void onMissed(long events) {
+        feed.publish(EventStreams.GAP, new EventStreams.Gap(events, "busy"));
+    }
+
     private void publish(FeedKind kind, Record data) {
         feed.publish(kind.text(), data);
     }

@@ -56,6 +56,22 @@ class StateRefusalsTest {
     }
 
     @Test
+    void emptyKeyDoesNotDeleteTheWholeMap() throws Exception {
+        try (Cluster node = Hearsay.builder().name("one").bind("127.0.0.1", 0).start();
+                Site served = new Site(node.state(), HttpLimits.DEFAULTS)) {
+            node.state().map("m", Codec.TEXT).put("k", "v").join();
+            for (String path : List.of("m/", "m//", "m/.", "m/%2E", "m/k/..", "/m")) {
+                assertEquals(
+                        path.equals("m/") ? 400 : 404,
+                        served.send(served.request("/v1/state/maps/" + path).DELETE())
+                                .status(),
+                        path);
+            }
+            assertEquals(1, node.state().snapshot().size());
+        }
+    }
+
+    @Test
     void whatBreaksARuleIsRefusedWithFieldAndRule() throws Exception {
         try (Cluster cluster = start(c -> c.maxValueBytes = 100);
                 Site site = site(cluster)) {
