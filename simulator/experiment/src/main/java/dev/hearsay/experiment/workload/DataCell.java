@@ -124,8 +124,11 @@ abstract class DataCell {
 
     /** A register. An operation replaces exactly the values that it has seen. */
     static final class Register extends DataCell {
-        Register(String name) {
+        private final int bytes;
+
+        Register(String name, int bytes) {
             super(StateType.REGISTER, name, "");
+            this.bytes = bytes;
         }
 
         @Override
@@ -135,7 +138,7 @@ abstract class DataCell {
 
         @Override
         CompletableFuture<?> write(State state, int number, Duration ttl) {
-            return state.register(collection, NUMBER).set(number, ttl);
+            return state.register(collection, padded(bytes)).set(number, ttl);
         }
 
         @Override
@@ -176,7 +179,7 @@ abstract class DataCell {
 
         @Override
         CompletableFuture<?> delete(State state) {
-            throw new UnsupportedOperationException("a counter cannot be deleted");
+            throw new UnsupportedOperationException("a single share cannot be deleted");
         }
 
         @Override

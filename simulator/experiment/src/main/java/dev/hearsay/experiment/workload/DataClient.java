@@ -2,6 +2,8 @@ package dev.hearsay.experiment.workload;
 
 import dev.hearsay.api.NodeLeavingException;
 import dev.hearsay.api.State;
+import dev.hearsay.api.StateChange;
+import dev.hearsay.api.StateListener;
 import dev.hearsay.api.StateType;
 import dev.hearsay.core.state.StateOverrun;
 import java.nio.charset.StandardCharsets;
@@ -53,10 +55,17 @@ final class DataClient {
     void started(Instance process) {
         model.started(process);
         observeAll(process);
-        process.cluster().state().watch(change -> {
-            String key = new String(change.key().toArray(), StandardCharsets.UTF_8);
-            byPlace.getOrDefault(new Place(change.type(), change.collection(), key), List.of())
-                    .forEach(cell -> model.observe(process, cell));
+        process.cluster().state().watch(new StateListener() {
+            @Override
+            public void onChange(StateChange change) {
+                String key = new String(change.key().toArray(), StandardCharsets.UTF_8);
+                byPlace.getOrDefault(new Place(change.type(), change.collection(), key), List.of())
+                        .forEach(cell -> model.observe(process, cell));
+            }
+
+            /** The model reads the cell anyway. */
+            @Override
+            public void onGap(long dropped) {}
         });
     }
 

@@ -118,6 +118,9 @@ final class DataModel {
             if (!write.acknowledged || mayHaveExpired(write)) {
                 held.remove(write);
             } else if (mayBeReplaced(write, shown)) {
+                if (cell instanceof DataCell.Register) {
+                    stage.checks(Promise.REGISTER_KEEPS_VALUE);
+                }
                 held.remove(write);
                 copy.replaced.add(write);
                 List<DataOperation> possible = replacements(write);
@@ -200,10 +203,13 @@ final class DataModel {
 
     /** Whether another operation explains that the write is not shown. */
     private boolean mayBeReplaced(DataOperation write, Set<DataOperation> shown) {
-        // The deletion of a register's old values travels apart from its new one.
-        boolean apart = write.cell instanceof DataCell.Register;
+        // A register's write replaces only what it has seen, so a later successor is found through the earlier ones.
+        boolean chains = write.cell instanceof DataCell.Register;
         return replacements(write).stream()
-                .anyMatch(each -> apart || each.deletes || shown.contains(each) || mayHaveExpired(each));
+                .anyMatch(each -> each.deletes
+                        || shown.contains(each)
+                        || mayHaveExpired(each)
+                        || (chains && mayBeReplaced(each, shown)));
     }
 
     /** Returns whether an operation has reached a process, or no read could tell. */

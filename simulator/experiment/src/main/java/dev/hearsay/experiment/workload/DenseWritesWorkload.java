@@ -20,12 +20,20 @@ public final class DenseWritesWorkload implements WorkloadType {
     @Override
     public Plan read(Keys keys) {
         int writes = keys.count("writes", 8, 0, 1_000);
-        return stage -> new Run(stage, writes);
+        int registerBytes = keys.count("register_bytes", Integer.BYTES, Integer.BYTES, 60_000);
+        int floods = keys.count("floods", 0, 0, 100);
+        return stage -> new Run(stage, writes, registerBytes, floods);
     }
 
     @Override
     public Map<String, String> draw(Dice dice, long bytesPerSecond) {
-        return Map.of("writes", dice.between(3, 10) + "");
+        return Map.of(
+                "writes",
+                dice.between(3, 10) + "",
+                "register_bytes",
+                dice.pick("4", "2000"),
+                "floods",
+                dice.pick("0", "0", "1"));
     }
 
     @Override
@@ -40,10 +48,14 @@ public final class DenseWritesWorkload implements WorkloadType {
         private final Stage stage;
         private final Dice dice;
         private final int writes;
+        private final int registerBytes;
+        private final MapMirrors mirrors;
         private final DataModel model;
         private final DataClient client;
 
-        Run(Stage stage, int writes) {
+        Run(Stage stage, int writes, int registerBytes, int floods) {
+            this.registerBytes = registerBytes;
+            this.mirrors = new MapMirrors(stage, floods);
             this.stage = stage;
             this.dice = stage.dice();
             this.writes = writes;
@@ -60,6 +72,7 @@ public final class DenseWritesWorkload implements WorkloadType {
         @Override
         public void started(Instance process) {
             client.started(process);
+            mirrors.started(process);
             // It has heard no other clock yet.
             for (int i = 0; i < writes; i++) {
                 DataCell cell = pickCell();
@@ -84,9 +97,9 @@ public final class DenseWritesWorkload implements WorkloadType {
             return switch (dice.weighted(count == 0 ? 0 : 35, count == 0 ? 0 : 40, 18, 3, 4)) {
                 case 0 -> dice.pick(cells.subList(Math.max(0, count - RECENT), count));
                 case 1 -> dice.pick(cells);
-                case 2 -> client.add(new DataCell.MapKey("dense", "k" + count, Integer.BYTES));
+                case 2 -> client.add(new DataCell.MapKey(MapMirrors.MAP, "k" + count, Integer.BYTES));
                 case 3 -> client.add(new DataCell.SetElement("dense", "e" + count));
-                default -> client.add(new DataCell.Register("dense-" + count));
+                default -> client.add(new DataCell.Register("dense-" + count, registerBytes));
             };
         }
 
@@ -105,6 +118,7 @@ public final class DenseWritesWorkload implements WorkloadType {
         @Override
         public void verify() {
             model.verify(client.cells());
+            mirrors.verify();
         }
     }
 }

@@ -43,8 +43,9 @@ public final class LeasesWorkload implements WorkloadType {
      * @param hold the longest that a holder keeps its name
      * @param maxTermSeconds the longest term that a process chooses
      * @param strays how many of the last machines that do not vote have a typo in their voters
+     * @param cooldowns whether to run the {@link CooldownChecks}
      */
-    record Settings(int voters, Duration hold, int maxTermSeconds, int strays) implements Plan {
+    record Settings(int voters, Duration hold, int maxTermSeconds, int strays, boolean cooldowns) implements Plan {
         @Override
         public boolean isStray(int machine, int machines) {
             return machine >= Math.max(voters, machines - strays);
@@ -82,7 +83,8 @@ public final class LeasesWorkload implements WorkloadType {
                 keys.count("voters", 3, 1, 9),
                 keys.duration("hold", Duration.ofSeconds(10)),
                 keys.count("max_term_seconds", 5, 5, 300),
-                keys.count("strays", 0, 0, 9));
+                keys.count("strays", 0, 0, 9),
+                keys.flag("cooldowns", false));
     }
 
     @Override
@@ -100,7 +102,9 @@ public final class LeasesWorkload implements WorkloadType {
                 "max_term_seconds",
                 dice.pick("5", "5", "12", "30"),
                 "strays",
-                dice.pick("0", "0", "1"));
+                dice.pick("0", "0", "1"),
+                "cooldowns",
+                "true");
     }
 
     private record Holding<G extends Grant>(Instance instance, G grant, Duration grantedAfter) {
@@ -112,6 +116,7 @@ public final class LeasesWorkload implements WorkloadType {
     private static final class Run implements WorkloadRun {
         private final Stage stage;
         private final Settings settings;
+        private final CooldownChecks cooldowns;
         private final List<Holding<Lease>> leases = new ArrayList<>();
         private final List<Holding<Claim>> claims = new ArrayList<>();
         private long leaseToken;
@@ -132,11 +137,13 @@ public final class LeasesWorkload implements WorkloadType {
         Run(Stage stage, Settings settings) {
             this.stage = stage;
             this.settings = settings;
+            this.cooldowns = new CooldownChecks(stage, settings);
             Conditions.watch(stage, Duration.ofMillis(250), this::checkRecovery);
         }
 
         @Override
         public void started(Instance instance) {
+            cooldowns.started(instance);
             if (instance.machine() < settings.voters(stage.machines())) {
                 latestVotersStart = Math.max(latestVotersStart, instance.clock().millis());
             }

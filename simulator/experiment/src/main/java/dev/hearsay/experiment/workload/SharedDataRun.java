@@ -150,7 +150,7 @@ final class SharedDataRun implements WorkloadRun {
                                 : changeable.subList(Math.max(0, changeable.size() - RECENT), changeable.size()));
             case 1 -> changeable(new DataCell.MapKey("map", "k" + cells.size(), SMALL_BYTES));
             case 2 -> changeable(new DataCell.SetElement("set", "e" + cells.size()));
-            case 3 -> changeable(new DataCell.Register("register-" + cells.size()));
+            case 3 -> changeable(new DataCell.Register("register-" + cells.size(), Integer.BYTES));
             default ->
                 expires ? add(new CounterShare("expiring-" + cells.size(), 0, false), SMALL_BYTES) : counter(process);
         };
