@@ -152,6 +152,10 @@ final class StorePool implements AutoCloseable {
         }
     }
 
+    void kill(int member) {
+        running.remove(member).close();
+    }
+
     /** Kills all members once their stores have what they have heard. */
     void killAll() throws Exception {
         for (int member : running.keySet()) {
