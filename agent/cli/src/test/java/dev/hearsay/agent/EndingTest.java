@@ -1,20 +1,30 @@
 package dev.hearsay.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.agent.rpc.RpcClient;
+import dev.hearsay.api.QueryRequest;
 import dev.hearsay.net.Await;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real agents, ended as Kubernetes does it: first nobody sends them work any more, then they go. */
 @EnabledOnOs(OS.LINUX)
@@ -77,6 +87,50 @@ class EndingTest {
             assertEquals(1, second.waitFor());
             assertTrue(said.contains("address already in use. Choose another address with -probe-addr."), said);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-leave-on-terminate", "-restart-time=0s"})
+    void terminatedAgentAnswersItsQueryAndKeepsOrRefusesEachWrite(String way, @TempDir Path folder) throws Exception {
+        Path busy = folder.resolve("busy");
+        String script = "touch %s; while [ -e %s ]; do sleep 0.1; done; echo done".formatted(busy, busy);
+        try (AgentProcess ending = start(way, "-profile=wan", "-event-handler=query=" + script);
+                AgentProcess other = AgentProcess.startHearsay("b", OTHER, "-profile=wan", "-join=" + HOST);
+                RpcClient asker = RpcClient.connect(other.rpcAddress(), "");
+                RpcClient reader = RpcClient.connect(other.rpcAddress(), "")) {
+            asker.query(QueryRequest.named("work").withNodes("a").withTimeout(BOUND));
+            Await.until("the script runs", BOUND, () -> Files.exists(busy));
+            assertEquals(200, put("before"));
+            ending.signal("TERM");
+            Await.until("it is not ready", BOUND, () -> probe("/readyz").statusCode() == 503);
+            assertEquals(200, put("draining"));
+
+            // The handoff lasts as long as its heir is paused.
+            other.pause();
+            Files.delete(busy);
+            List<String> kept = new ArrayList<>(List.of("before", "draining"));
+            int status;
+            while ((status = put("k" + kept.size())) == 200) {
+                kept.add("k" + kept.size());
+            }
+            other.resume();
+
+            assertEquals(503, status);
+            assertNotNull(asker.nextAnswer(), ending.log());
+            ending.exitCode();
+            for (String key : kept) {
+                assertTrue(reader.state().mapValue("m", key).found(), key);
+            }
+        }
+    }
+
+    private int put(String key) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + HOST + ":7474/v1/state/maps/m/" + key))
+                .header("Content-Type", "text/plain")
+                .PUT(HttpRequest.BodyPublishers.ofString("paid"))
+                .timeout(BOUND)
+                .build();
+        return client.send(request, HttpResponse.BodyHandlers.discarding()).statusCode();
     }
 
     private AgentProcess start(String... more) throws IOException {

@@ -240,7 +240,7 @@ public interface Cluster extends AutoCloseable {
      * Leaves the cluster: the others see this node as left, not as failed. Completes when the news has had time to
      * reach all. First the node refuses new requests, lets running handlers, listeners and jobs finish, and hands its
      * {@link Partitions} over. Then it refuses writes with {@link NodeLeavingException}, and hands the shared state off.
-     * It does not wait for the callback that calls this method. {@link GracefulLeave} limits the time.
+     * A callback that calls this method gets one second to finish. {@link GracefulLeave} limits the time.
      */
     CompletableFuture<Void> leave();
 

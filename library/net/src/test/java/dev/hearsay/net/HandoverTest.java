@@ -55,15 +55,16 @@ class HandoverTest {
         try (Cluster last =
                 node("last").leaveOnClose(Duration.ofSeconds(leaveSeconds)).start()) {
             Partitions.of(last)
+                    .count(2)
                     .onAcquire((partition, state) -> held.incrementAndGet())
                     .onRelease(partition -> {
                         // Slow enough for the node to end first, if it did not wait.
-                        LockSupport.parkNanos(200_000);
+                        LockSupport.parkNanos(100_000_000);
                         held.decrementAndGet();
                         return new byte[0];
                     })
                     .build();
-            Await.until("it holds all partitions", () -> held.get() == 1024);
+            Await.until("it holds all partitions", () -> held.get() == 2);
         }
         assertEquals(0, held.get());
     }

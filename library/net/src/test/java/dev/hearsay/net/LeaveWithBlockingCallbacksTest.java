@@ -112,6 +112,16 @@ class LeaveWithBlockingCallbacksTest {
     }
 
     @Test
+    void leaveDoesNotWaitForCallbacksThatTheExecutorHasDropped() throws Exception {
+        ExecutorService executor = Executors.newSingleThreadExecutor();
+        Cluster goes = join(Nodes.builder("goes").executor(executor));
+        executor.execute(mayReturn::join);
+        Lifecycle.of(goes).watch(phase -> {});
+        executor.shutdownNow();
+        goes.leave().get(25, SECONDS);
+    }
+
+    @Test
     void oneWarningCountsWhatIsAbandoned() throws Exception {
         Cluster goes = join(Nodes.builder("goes"));
         for (String name : List.of("one", "two")) {

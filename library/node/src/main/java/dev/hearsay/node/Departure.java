@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +38,11 @@ import org.slf4j.LoggerFactory;
 final class Departure implements GracefulLeave, Feature {
     private static final Logger log = LoggerFactory.getLogger(Departure.class);
 
-    /** How long handlers, listeners and jobs may take. Kubernetes and Spring allow as much by default. */
+    /** How long handlers, listeners and jobs may take without a budget. Kubernetes and Spring allow as much by default. */
     private static final long WORK_NANOS = 30_000_000_000L;
 
-    /** Work that gets no thread for so long is taken to need the one that waits for the leave. A guess. */
-    private static final long QUEUED_NANOS = 1_000_000_000;
+    /** How long work may take that perhaps waits for the leave, or for a thread that never comes. A guess. */
+    private static final long STALLED_NANOS = 1_000_000_000;
 
     private static final long POLL_NANOS = 10_000_000;
 
@@ -77,7 +78,7 @@ final class Departure implements GracefulLeave, Feature {
     private final List<Waiter> waiters = new ArrayList<>();
     private final Map<String, Integer> abandoned = new LinkedHashMap<>();
     private LeaveBudget closeBudget = LeaveBudget.NONE;
-    private long workNanos = WORK_NANOS;
+    private @Nullable Long workNanos;
     private Step step = Step.WITHDRAW;
     private boolean stepEnded;
     private Runnable cancelPoll = () -> {};
@@ -120,7 +121,7 @@ final class Departure implements GracefulLeave, Feature {
                             new IllegalStateException("a restart cannot be announced on bare memberlist: use leave"));
             return result;
         }
-        work.exemptCaller();
+        work.markCaller();
         loop.command(() -> after(Step.HAND_OFF, () -> sayRestart(seconds, result)));
         return result;
     }
@@ -150,7 +151,7 @@ final class Departure implements GracefulLeave, Feature {
     /** Any thread: runs the action on the loop, and completes after the step. */
     private CompletableFuture<Void> call(Step last, Runnable first) {
         CompletableFuture<Void> result = context.promises().make();
-        work.exemptCaller();
+        work.markCaller();
         loop.command(() -> {
             first.run();
             after(last, () -> context.promises().complete(result, null));
@@ -181,9 +182,9 @@ final class Departure implements GracefulLeave, Feature {
         return () -> beforeLeave.remove(action);
     }
 
-    /** Keeps the leave from waiting for the callback that runs on this thread. */
-    void exemptCaller() {
-        work.exemptCaller();
+    /** See {@link RunningWork#markCaller}. */
+    void markCaller() {
+        work.markCaller();
     }
 
     /** On the loop: the goodbye has been said. */
@@ -246,10 +247,15 @@ final class Departure implements GracefulLeave, Feature {
         if (step != Step.FINISH_WORK && step != Step.FINISH_LISTENERS) {
             return deadline;
         }
-        if (!running.isQueuedBehindCaller()) {
+        if (!running.isStalled(context.callbacks().isShutdown())) {
             lastActive = elapsed;
         }
-        return Math.min(deadline, Math.min(stepBegan + workNanos, lastActive + QUEUED_NANOS));
+        if (workNanos != null) {
+            deadline = Math.min(deadline, stepBegan + workNanos);
+        } else if (deadline == Long.MAX_VALUE) {
+            deadline = stepBegan + WORK_NANOS;
+        }
+        return Math.min(deadline, lastActive + STALLED_NANOS);
     }
 
     private void abandon() {

@@ -32,7 +32,7 @@ final class Shutdown {
 
     /** Ends the node, once. */
     void begin(Departure departure, Features features) {
-        departure.exemptCaller();
+        departure.markCaller();
         if (!closing.compareAndSet(false, true)) {
             return;
         }

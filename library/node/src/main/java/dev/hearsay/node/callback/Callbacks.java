@@ -51,6 +51,11 @@ public record Callbacks(
         default void dropped(int calls) {}
     }
 
+    /** Returns whether the executor is known to be shut down, so that it may have dropped its queue. */
+    public boolean isShutdown() {
+        return FallbackExecutor.isShutdown(executor);
+    }
+
     /** Returns a copy with another executor. */
     public Callbacks withExecutor(Executor other) {
         return new Callbacks(other, other, failures, rejections, work);

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The work that a node has accepted and not yet finished, so that a leave can wait for it. Thread-safe.
  *
  * <p>A busy listener is never idle, because events keep coming. So a leave waits for a {@link Snapshot}: the events that
- * were queued when it looked. And a handler may itself wait for the leave. So the leave never waits for its caller.
+ * were queued when it looked. And a handler may itself wait for the leave. Whether it does cannot be seen,
+ * so the leave gives its caller only a moment.
  */
 public final class RunningWork {
     /** The kinds of work, as a warning counts them. */
@@ -36,12 +37,11 @@ public final class RunningWork {
         return new Task(Kind.LISTENER, waiting);
     }
 
-    /** Exempts the work that runs on this thread from all waits. */
-    public void exemptCaller() {
+    /** Notes that the work on this thread has asked for the leave, and may wait for it. */
+    public void markCaller() {
         for (Task task : open) {
             if (Thread.currentThread().equals(task.thread)) {
-                task.caller = true;
-                task.exempt = true;
+                task.callerStep = task.steps;
             }
         }
     }
@@ -61,7 +61,7 @@ public final class RunningWork {
         private volatile @Nullable Thread thread;
         private volatile long steps;
         private volatile boolean exempt;
-        private volatile boolean caller;
+        private volatile long callerStep = -1;
 
         private Task(Kind kind, IntSupplier waiting) {
             this.kind = kind;
@@ -90,6 +90,10 @@ public final class RunningWork {
             open.remove(this);
         }
 
+        private boolean isCaller() {
+            return callerStep == steps;
+        }
+
         private boolean needsThread() {
             return kind == Kind.LISTENER ? thread == null : kind == Kind.HANDLER && steps == 0;
         }
@@ -111,16 +115,20 @@ public final class RunningWork {
             return awaited.isEmpty();
         }
 
-        /** Returns whether none of it has a thread while the caller of the leave still runs, and may be in its way. */
-        public boolean isQueuedBehindCaller() {
-            return awaited.stream().allMatch(each -> each.task.needsThread())
-                    && open.stream().anyMatch(task -> task.caller);
+        /** Returns whether waiting may be futile: all that remains is the leave's caller, or may never get a thread. */
+        public boolean isStalled(boolean executorShutDown) {
+            return awaited.stream().allMatch(each -> each.task.needsThread() || each.task.isCaller())
+                    && (executorShutDown || open.stream().anyMatch(Task::isCaller));
         }
 
-        /** Exempts the rest from later waits, and returns its kinds. */
+        /** Exempts the rest from later waits, and returns its kinds, without the leave's caller. */
         public List<Kind> abandon() {
             awaited.forEach(each -> each.task.exempt = true);
-            return awaited.stream().map(each -> each.task.kind).sorted().toList();
+            return awaited.stream()
+                    .filter(each -> !each.task.isCaller())
+                    .map(each -> each.task.kind)
+                    .sorted()
+                    .toList();
         }
     }
 }

@@ -253,7 +253,16 @@ class DepartureTest {
     @Test
     void handlerMayReplyWhenItsOwnLeaveHasCompleted() {
         leaver.onRequestAsync(WORK, request -> leaver.leave().thenApply(left -> new byte[0]));
-        pool.await(pool.cluster(0).request("n1", WORK, new byte[0]), ofSeconds(1));
+        pool.await(pool.cluster(0).request("n1", WORK, new byte[0]), ofSeconds(2));
+    }
+
+    @Test
+    void handlerThatOnlyStartsTheLeaveWritesAndReplies() {
+        leaver.onRequestAsync(WORK, request -> {
+            leaver.leave().thenRun(leaver::close);
+            return delay(800).thenCompose(over -> map(1).put("last", "v")).thenApply(written -> new byte[0]);
+        });
+        pool.await(pool.cluster(0).request("n1", WORK, new byte[0]), MINUTE);
     }
 
     @ParameterizedTest
