@@ -31,6 +31,9 @@ public final class Link {
     private static final byte[] PING =
             ByteBuffer.allocate(Long.BYTES).putLong(-1).array();
 
+    /** A member that was only paused answers on its old link about as soon as on a new one. A guess. */
+    private static final long PREDECESSOR_NANOS = 200_000_000;
+
     private enum Phase {
         DIALING,
         AWAITING_WELCOME,
@@ -72,6 +75,12 @@ public final class Link {
 
     /** The member has failed, left or announced a restart since this link began. */
     private boolean listedAbsent;
+
+    /** Nothing has arrived since the member was declared failed. */
+    private boolean doubted;
+
+    /** Frames wait until a doubted link has answered or failed, so that they cannot overtake its frames. */
+    private boolean awaitsPredecessor;
 
     Link(Links links) {
         this.links = links;
@@ -171,6 +180,10 @@ public final class Link {
         superseded = true;
     }
 
+    boolean isDoubted() {
+        return doubted;
+    }
+
     boolean isOpen() {
         return phase == Phase.OPEN;
     }
@@ -210,6 +223,7 @@ public final class Link {
             listedAbsent = absence(known) != null;
             if (known.claimed() == MemberState.DEAD) {
                 // It may only be paused, so open calls go on until the link itself finds it silent.
+                doubted = true;
                 liveness.probe();
             }
         }
@@ -304,7 +318,10 @@ public final class Link {
 
     private void pump(boolean beyondWindow) {
         Connection open = requireNonNull(connection);
-        while (phase == Phase.OPEN && (beyondWindow || !liveness.windowFull()) && nextTurn(open)) {
+        while (phase == Phase.OPEN
+                && !awaitsPredecessor
+                && (beyondWindow || !liveness.windowFull())
+                && nextTurn(open)) {
             chunksOut++;
             lastUse = links.nextUse();
             liveness.onWritten(queues[turn].writeChunk(open));
@@ -343,6 +360,7 @@ public final class Link {
         byte type = chunk.get();
         boolean open = phase == Phase.OPEN || phase == Phase.RETIRING;
         liveness.onHeard(true);
+        doubted = false;
         boolean waiting = liveness.windowFull();
         if (type == Chunks.STAY && liveness.onAnswer()) {
             if (waiting) {
@@ -359,6 +377,10 @@ public final class Link {
         } else if ((phase == Phase.AWAITING_WELCOME && type == Chunks.WELCOME)
                 || (phase == Phase.RETIRING && type == Chunks.STAY)) {
             enter(Phase.OPEN);
+            if (links.before(this).stream().anyMatch(Link::isDoubted)) {
+                awaitsPredecessor = true;
+                links.loop.schedule(this::replaceDoubted, PREDECESSOR_NANOS);
+            }
             resume();
         } else if (phase == Phase.RETIRING && type == Chunks.BYE) {
             onRetired();
@@ -366,6 +388,16 @@ public final class Link {
             fail("it refused the link: " + Chunks.text(chunk));
         } else {
             fail("it sent an unexpected chunk of type " + type);
+        }
+    }
+
+    private void replaceDoubted() {
+        links.before(this).stream()
+                .filter(Link::isDoubted)
+                .forEach(old -> old.fail("it answers only on a new connection"));
+        awaitsPredecessor = false;
+        if (isOpen()) {
+            resume();
         }
     }
 

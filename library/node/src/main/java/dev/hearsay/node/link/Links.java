@@ -85,14 +85,11 @@ public final class Links {
      */
     public Link to(String member) {
         Link link = sending.get(member);
-        if (link == null) {
-            return open(member, addressOf(member), sending);
-        }
-        String absence = link.absence();
+        String absence = link == null ? null : link.absence();
         if (absence != null) {
             throw unreachable(member, absence);
         }
-        return link;
+        return link != null && !link.isDoubted() ? link : open(member, addressOf(member), sending);
     }
 
     /**
@@ -104,7 +101,10 @@ public final class Links {
         if (known == null || known.claimed().live() || loop.stopped()) {
             return to(member);
         }
-        Link link = sending.getOrDefault(member, insisting.get(member));
+        Link link = sending.get(member);
+        if (link == null || link.isDoubted()) {
+            link = insisting.get(member);
+        }
         return link != null ? link : open(member, linkAddress(known), insisting);
     }
 
@@ -253,7 +253,8 @@ public final class Links {
         sending.merge(
                 link.member(),
                 link,
-                (earlier, later) -> earlier.drained() || earlier.absence() != null ? later : earlier);
+                (earlier, later) ->
+                        earlier.drained() || earlier.isDoubted() || earlier.absence() != null ? later : earlier);
     }
 
     void onWritable(Link link) {
