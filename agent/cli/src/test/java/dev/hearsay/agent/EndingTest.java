@@ -94,7 +94,7 @@ class EndingTest {
     void terminatedAgentAnswersItsQueryAndKeepsOrRefusesEachWrite(String way, @TempDir Path folder) throws Exception {
         Path busy = folder.resolve("busy");
         String script = "touch %s; while [ -e %s ]; do sleep 0.1; done; echo done".formatted(busy, busy);
-        try (AgentProcess ending = start(way, "-profile=wan", "-event-handler=query=" + script);
+        try (AgentProcess ending = start(way, "-http-addr=" + HOST, "-profile=wan", "-event-handler=query=" + script);
                 AgentProcess other = AgentProcess.startHearsay("b", OTHER, "-profile=wan", "-join=" + HOST);
                 RpcClient asker = RpcClient.connect(other.rpcAddress(), "");
                 RpcClient reader = RpcClient.connect(other.rpcAddress(), "")) {
