@@ -1,6 +1,7 @@
 package dev.hearsay.sim.cluster;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Bounds;
 import dev.hearsay.core.Prng;
 import java.time.Duration;
@@ -17,6 +18,8 @@ import java.util.stream.IntStream;
 public final class Operator {
     /** How long a leave, or an agreement during a rolling restart, may take before the test fails. */
     private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+    private static final int DEPLOY_SEEDS = 3;
 
     private final SimulatedClusters clusters;
     private final IntConsumer application;
@@ -71,6 +74,63 @@ public final class Operator {
         IntStream.range(0, Bounds.range("count", count, 0, clusters.size())).forEach(this::start);
         stop(count, clusters.size(), how);
         return this;
+    }
+
+    /**
+     * Replaces each running process by one with a new name and address, as a Kubernetes Deployment does. The new ones
+     * run on idle machines, so build twice as many as run, and {@linkplain #scaleTo scale down} first. They join through
+     * the three latest processes. Returns when the last old process has ended.
+     *
+     * @param apart the mean time between two starts, which do not wait for earlier ones
+     * @param overlap how long an old process runs beside its replacement
+     * @throws IllegalStateException if fewer machines are idle than run a process
+     */
+    public Operator deploy(Duration apart, Duration overlap, Stop how) {
+        if (apart.isNegative() || overlap.isNegative()) {
+            throw new IllegalArgumentException(
+                    "apart is " + apart + " and overlap is " + overlap + ": neither may be negative");
+        }
+        List<Integer> old =
+                IntStream.range(0, clusters.size()).filter(this::isUp).boxed().toList();
+        int[] idle =
+                IntStream.range(0, clusters.size()).filter(node -> !isUp(node)).toArray();
+        if (idle.length < old.size()) {
+            throw new IllegalStateException(
+                    "a deploy of " + old.size() + " processes needs as many idle machines, and has " + idle.length
+                            + ": build more, and call scaleTo first");
+        }
+        List<String> names = new ArrayList<>(old.stream().map(clusters::name).toList());
+        List<CompletableFuture<Void>> ends = new ArrayList<>();
+        for (int i = 0; i < old.size(); i++) {
+            clusters.restart(idle[i])
+                    .seeds(Seeds.of(
+                            List.copyOf(names.subList(Math.max(0, names.size() - DEPLOY_SEEDS), names.size()))));
+            names.add(clusters.name(idle[i]));
+            application.accept(idle[i]);
+            int node = old.get(i);
+            ends.add(after(overlap).thenCompose(due -> end(node, how)));
+            clusters.run(Duration.ofNanos(random.delayBelow(2 * apart.toNanos() + 1)));
+        }
+        clusters.await(CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new)), PATIENCE.plus(overlap));
+        return this;
+    }
+
+    private CompletableFuture<Void> after(Duration delay) {
+        CompletableFuture<Void> due = new CompletableFuture<>();
+        clusters.after(delay, () -> due.complete(null));
+        return due;
+    }
+
+    private CompletableFuture<Void> end(int node, Stop how) {
+        if (isUp(node) && how == Stop.LEAVE) {
+            return leave(clusters.cluster(node))
+                    .thenCompose(closed -> after(Duration.ZERO))
+                    .thenRun(() -> clusters.exit(node));
+        }
+        if (isUp(node)) {
+            clusters.crash(node);
+        }
+        return CompletableFuture.completedFuture(null);
     }
 
     /** Takes a machine away with its disk, and starts its process on a new one with another address. */

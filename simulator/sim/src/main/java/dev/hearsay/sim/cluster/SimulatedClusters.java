@@ -89,6 +89,9 @@ public final class SimulatedClusters {
                 .clockErrors(node -> machine(node.index()).clockError)
                 .tables(this::begin)
                 .timeline(timeline);
+        if (builder.streamsCounted) {
+            simulated.countStreams();
+        }
         if (builder.zones != null) {
             simulated.zones(builder.zones);
         }

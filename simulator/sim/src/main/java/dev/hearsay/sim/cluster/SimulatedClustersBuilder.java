@@ -36,6 +36,7 @@ public final class SimulatedClustersBuilder {
     WireConfig wire = WireConfig.PLAIN;
     private MessageConfig messages = MessageConfig.DEFAULTS;
     boolean together;
+    boolean streamsCounted;
     IntPredicate durable = node -> false;
     List<String> seeds = List.of();
 
@@ -133,6 +134,12 @@ public final class SimulatedClustersBuilder {
     /** Gives a state store only to the machines with matching indexes. */
     public SimulatedClustersBuilder durable(IntPredicate value) {
         durable = value;
+        return this;
+    }
+
+    /** Counts the bytes of push/pulls and other exchanges in {@code streamBytesSent()}, beside those of links. That costs time. */
+    public SimulatedClustersBuilder countStreams() {
+        streamsCounted = true;
         return this;
     }
 
