@@ -23,6 +23,7 @@ public enum ConditionKind {
     NO_MAJORITY,
     LEASE_LOST,
     VOTERS_DIFFER,
+    ACQUIRE_FAILING,
     SEED_SOURCE_FAILING,
     NAME_CONFLICT,
     KEY_MISMATCH,
