@@ -48,6 +48,10 @@ final class RandomDeployment {
 
         Set<Disturbance.Kind> avoided = EnumSet.noneOf(Disturbance.Kind.class);
         workloads.forEach(workload -> avoided.addAll(workload.avoids()));
+        if (!workloads.stream().allMatch(workload -> workload.favors().contains(Disturbance.Kind.WRONG_KEY))) {
+            // The other promises assume that members share a key.
+            avoided.add(Disturbance.Kind.WRONG_KEY);
+        }
         Set<Disturbance.Kind> favored = EnumSet.noneOf(Disturbance.Kind.class);
         workloads.forEach(workload -> favored.addAll(workload.favors()));
         List<Object> faults = tempo == Tempo.SECONDS

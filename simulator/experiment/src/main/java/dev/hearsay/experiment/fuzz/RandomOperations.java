@@ -50,6 +50,7 @@ final class RandomOperations {
         this.avoided = avoided;
         offer(12, this::rollingRestart, Kind.START);
         offer(10, this::fullRestart, Kind.START);
+        offer(8, () -> add("wrong-key-rollout", dice.chance(70) ? "all" : some()), Kind.WRONG_KEY, Kind.START);
         offer(6, this::scale, Kind.START);
         offer(8, () -> add("leave", some()), Kind.START, Kind.LEAVE);
         offer(12, this::outage, Kind.START, Kind.CRASH);

@@ -131,6 +131,14 @@ final class FaultInjector {
                 cluster.stop(who, restart.leave());
                 return () -> operations.startInRandomOrder(who, first, empty, restart.apart(), random);
             };
+        } else if (action instanceof Fault.WrongKeyRollout rollout) {
+            BitSet who = choose(rollout.who(), random);
+            return until -> new WrongKeyRollout(
+                            cluster,
+                            who,
+                            member -> touching(
+                                    ScenarioCluster.only(member), Kind.WRONG_KEY, "had a wrong key", members -> {}))
+                    .begin();
         } else if (action instanceof Fault.Scale scale) {
             return until -> operations.scale(scale);
         } else if (action instanceof Fault.Replace replace) {

@@ -1,5 +1,6 @@
 package dev.hearsay.experiment.run;
 
+import dev.hearsay.api.Pool;
 import dev.hearsay.core.Prng;
 import dev.hearsay.experiment.Dice;
 import dev.hearsay.experiment.scenario.Deployment;
@@ -21,6 +22,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
@@ -42,6 +44,7 @@ final class LibraryProcesses implements Processes {
     private final List<WorkloadRun> workloads = new ArrayList<>();
     private final List<LibraryInstance> latest = new ArrayList<>();
     private final List<Disturbance> disturbances = new ArrayList<>();
+    private final List<Consumer<Instance>> atArrival = new ArrayList<>();
     private int starts;
 
     /** @param supervisor kills a process that has not stopped in time, so that the run's records know of it */
@@ -104,6 +107,7 @@ final class LibraryProcesses implements Processes {
             latest.add(new LibraryInstance(fixture, machine, starts++, false));
         }
         latest.forEach(instance -> workloads.forEach(workload -> workload.started(instance)));
+        latest.forEach(this::arrive);
     }
 
     @Override
@@ -134,6 +138,18 @@ final class LibraryProcesses implements Processes {
         latest.set(member, instance);
         happened(Disturbance.Kind.START, member);
         workloads.forEach(workload -> workload.started(instance));
+        arrive(instance);
+    }
+
+    /** Has the workloads act at a process's first instant, and again when it has joined. */
+    private void arrive(Instance instance) {
+        Runnable act = () -> atArrival.forEach(action -> action.accept(instance));
+        act.run();
+        var unused = Pool.of(instance.cluster()).joined().thenRun(act);
+    }
+
+    void atArrival(Consumer<Instance> action) {
+        atArrival.add(action);
     }
 
     @Override
@@ -226,6 +242,13 @@ final class LibraryProcesses implements Processes {
 
     List<Disturbance> disturbances() {
         return Collections.unmodifiableList(disturbances);
+    }
+
+    boolean isUndisturbed(int member, Disturbance.Kind kind) {
+        return disturbances.stream()
+                .noneMatch(each -> each.kind() == kind
+                        && each.until() == null
+                        && each.machines().contains(member));
     }
 
     private void happened(Disturbance.Kind kind, int member) {

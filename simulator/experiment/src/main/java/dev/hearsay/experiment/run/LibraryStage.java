@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What one workload sees of a run. */
@@ -66,6 +67,15 @@ record LibraryStage(Scenario scenario, LibraryProcesses processes, Duration work
     @Override
     public void after(Duration delay, Runnable action) {
         processes.fixture.after(delay, action);
+    }
+
+    @Override
+    public void atArrival(Consumer<Instance> action) {
+        processes.atArrival(instance -> {
+            if (working() && instance.isActive()) {
+                action.accept(instance);
+            }
+        });
     }
 
     @Override

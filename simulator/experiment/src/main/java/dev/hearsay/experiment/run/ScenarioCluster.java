@@ -121,7 +121,7 @@ final class ScenarioCluster {
     }
 
     /** Acts on each machine without a process. With the library it waits for a process that is stopping. */
-    private void whenDown(BitSet members, IntConsumer action) {
+    void whenDown(BitSet members, IntConsumer action) {
         members.stream().forEach(index -> {
             if (!node(index).isUp()) {
                 action.accept(index);

@@ -117,6 +117,9 @@ public record Fault(int line, When when, Action action, String text) {
     /** Clocks run faster by that many millionths, or slower. */
     public record Drift(MemberSelector who, double ppm) implements Action {}
 
+    /** Members restart with a wrong key, each when the one before is ready. The end of the fault rolls that back. */
+    public record WrongKeyRollout(MemberSelector who) implements LibraryAction, Fatal {}
+
     /** The network changes. */
     public record ChangeNetwork(UnaryOperator<Network> change) implements Action {}
 

@@ -116,6 +116,7 @@ final class FaultReader {
         actions.put("pauses", withEnd(mapping(FaultReader::pauses)));
         actions.put("cut-link", mapping(FaultReader::cutLink));
         actions.put("full-restart", withEnd(mapping(FaultReader::fullRestart)));
+        actions.put("wrong-key-rollout", withEnd((at, key) -> new Fault.WrongKeyRollout(at.who(key))));
         actions.put("scale", mapping(FaultReader::scale));
         actions.put("replace", (at, key) -> new Fault.Replace(at.who(key)));
         actions.put("restore", withEnd(mapping(FaultReader::restore)));

@@ -50,7 +50,9 @@ public record Disturbance(
         /** The application's executor rejects tasks. */
         REJECTED_TASKS,
         /** The application's executor runs tasks late. */
-        SLOW_TASKS
+        SLOW_TASKS,
+        /** A process has started with another gossip key. */
+        WRONG_KEY
     }
 
     /** Returns whether it was active at or after that virtual time. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * Each process keeps a member list of its own from the events that it hears, and changes a tag now and then. The checker
@@ -76,10 +77,12 @@ public final class MemberEventsWorkload implements WorkloadType {
 
         Run(Stage stage, Duration every) {
             this.stage = stage;
-            stage.work(every, instance -> {
+            Consumer<Instance> retag = instance -> {
                 var unused = instance.cluster()
                         .tag("changed", Long.toString(stage.now().toMillis()));
-            });
+            };
+            stage.work(every, retag);
+            stage.atArrival(retag);
             Conditions.watch(stage, CHECK_INTERVAL, () -> observers.forEach(this::check));
         }
 

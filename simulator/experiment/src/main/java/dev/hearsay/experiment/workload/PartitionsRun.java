@@ -142,6 +142,7 @@ final class PartitionsRun implements WorkloadRun {
                 .limit(settings.count())
                 .toList();
         stage.work(settings.every(), this::request);
+        stage.atArrival(this::request);
         stage.after(WATCH, this::watch);
     }
 

@@ -7,6 +7,8 @@ public enum Promise {
     EVENTS_GIVE_LIST(Kind.SAFETY, "events give the member list"),
     LEAVE_IS_TRUE(Kind.SAFETY, "only a leaving process is shown so"),
     DAMPING_ENDS(Kind.PROGRESS, "a damped member is shown again"),
+    READY_IS_TRUE(Kind.SAFETY, "a ready member has the pool's state"),
+    MEMBER_GETS_READY(Kind.PROGRESS, "a member becomes ready"),
     WRITE_STAYS(Kind.SAFETY, "a write is not lost"),
     DELETION_STAYS(Kind.SAFETY, "a replaced value stays gone"),
     EXPIRY_HOLDS(Kind.SAFETY, "an expired value is not read"),

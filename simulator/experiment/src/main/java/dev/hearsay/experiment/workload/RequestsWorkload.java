@@ -154,6 +154,7 @@ public final class RequestsWorkload implements WorkloadType {
                 stage.work(every, this::tellLaterMachines);
             } else {
                 stage.work(every, this::callAny);
+                stage.atArrival(this::callAny);
                 Conditions.aroundFaults(stage, () -> stage.active().forEach(this::callAny));
             }
         }

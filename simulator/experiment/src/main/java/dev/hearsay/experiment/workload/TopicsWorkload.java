@@ -107,6 +107,7 @@ public final class TopicsWorkload implements WorkloadType {
             this.churn = churn;
             this.burst = burst;
             stage.work(every, this::publish);
+            stage.atArrival(this::publish);
             stage.work(churn, this::resubscribe);
             Conditions.aroundFaults(stage, () -> stage.active().forEach(this::publish));
         }

@@ -14,7 +14,8 @@ public final class Workloads {
             new PartitionsWorkload(),
             new CacheWorkload(),
             new LeasesWorkload(),
-            new DenseWritesWorkload());
+            new DenseWritesWorkload(),
+            new ArrivalWorkload());
 
     private Workloads() {}
 }

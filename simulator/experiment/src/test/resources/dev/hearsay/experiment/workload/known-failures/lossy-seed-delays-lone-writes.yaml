@@ -1,7 +1,7 @@
 # what it wrote alone has not spread at its first join
 # needs: degrade
 name: lossy-seed-delays-lone-writes
-seed: 1700430297
+seed: 1700430306
 duration: 1028s
 cluster:
   members: 3

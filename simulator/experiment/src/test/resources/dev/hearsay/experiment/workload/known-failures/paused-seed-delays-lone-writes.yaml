@@ -1,7 +1,7 @@
 # what it wrote alone has not spread at its first join
 # needs: pause
 name: paused-seed-delays-lone-writes
-seed: 1006423424
+seed: 1006423446
 duration: 2304s
 cluster:
   members: 4
