@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Asks the members that a newcomer has met for their {@link Status}. It begins with one seed, which is enough in a running
@@ -53,14 +54,13 @@ final class Survey {
                 .filter(member -> member.state().live() && !member.name().equals(context.name()))
                 .toList();
         List<Member> sharing = others.stream().filter(this::sharesState).toList();
-        sample = (sharing.isEmpty() ? others : sharing)
-                .stream()
-                        .map(member -> Map.entry(
-                                joined.contains(member.address().toString()) ? Long.MIN_VALUE : rank(member), member))
-                        .sorted(Comparator.comparingLong(Map.Entry::getKey))
-                        .limit(MAX_MEMBERS)
-                        .map(Map.Entry::getValue)
-                        .toList();
+        List<Member> candidates = sharing.isEmpty() ? others : sharing;
+        Stream<Member> first = candidates.stream()
+                .filter(member -> joined.contains(member.address().toString()));
+        sample = Stream.concat(first, candidates.stream().sorted(Comparator.comparingLong(this::rank)))
+                .distinct()
+                .limit(MAX_MEMBERS)
+                .toList();
         answers.keySet().retainAll(members());
     }
 
