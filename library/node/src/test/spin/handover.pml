@@ -5,6 +5,8 @@
  * and a take may arrive after its sender has given up. Member 2 may pause once, for less than the failover delay: the
  * others then go on without its answers, and list it again when it resumes.
  *
+ * A partition moves by an offer, which may arrive at any later time, or after a survey.
+ *
  * Checked: there are never two holders, and each holder gets the state of the last release. Splits and crashes, which
  * the promises exclude, are left to the simulator. Each macro in an #ifndef plants a fault.
  */
@@ -12,7 +14,7 @@
 #define me _pid
 #define NOBODY N
 #ifndef CHANGES
-#define CHANGES 4
+#define CHANGES 6
 #endif
 
 mtype = { NONE, ASKING, TAKING, ACTIVE, DRAINING, RELEASED };
@@ -25,7 +27,10 @@ byte asked[N];              /* a bit for each peer that has answered the survey 
 byte best[N];               /* the latest copy among the answers, */
 byte source[N];             /* who has it, */
 bool found[N];              /* and whether that member was working on it */
-bool slow[N];               /* whether the survey has lasted through a pause */
+bool untaken[N];            /* whether nobody had asked for that copy */
+bool offered[N];            /* whether it takes an offer */
+byte gave[N];               /* a bit for each peer that has first given its copy away since the survey began */
+bool moved[N];              /* whether an answer has said so */
 bool granted[N];
 byte latest = 1;
 byte changes;
@@ -36,7 +41,8 @@ byte pause;                 /* 0 before, 1 during, 2 after */
 #define working(m) (slot[m] == ACTIVE || slot[m] == DRAINING)
 
 inline forget(m) {
-    asked[m] = 0; best[m] = 0; source[m] = 0; found[m] = false; slow[m] = false; granted[m] = false
+    asked[m] = 0; best[m] = 0; source[m] = 0; found[m] = false; granted[m] = false;
+    offered[m] = false; gave[m] = 0; moved[m] = false; untaken[m] = false
 }
 
 inline cancel(m) {
@@ -47,7 +53,16 @@ inline cancel(m) {
     forget(m)
 }
 
+#define NEXT ((me + 1) % N)
+#define LAST ((me + 2) % N)
+
+inline note(asker, m) {
+    gave[asker] = (slot[asker] == ASKING && taker[m] == NOBODY && !(asked[asker] >> m & 1) -> gave[asker] | 1 << m : gave[asker])
+}
+
 inline give(m) {
+    note(NEXT, m);
+    note(LAST, m);
     taker[m] = me;
     slot[m] = (slot[m] == ACTIVE -> DRAINING : slot[m])
 }
@@ -57,10 +72,15 @@ inline survey(m) {
 #ifndef NO_RESERVATION
     :: owner[m] == m -> cancel(me)
 #endif
+#ifndef HIDES_TRANSFER
+    :: owner[m] != m && slot[m] == TAKING -> cancel(me)
+#endif
     :: else ->
+        moved[me] = moved[me] || (gave[me] >> m & 1);
         asked[me] = asked[me] | 1 << m;
         if
-        :: copy[m] > best[me] -> best[me] = copy[m]; source[me] = m; found[me] = (slot[m] == ACTIVE)
+        :: copy[m] > best[me] -> best[me] = copy[m]; source[me] = m; found[me] = (slot[m] == ACTIVE);
+           untaken[me] = (taker[m] == NOBODY)
         :: else
         fi
     fi
@@ -72,26 +92,36 @@ inline changeMap(m) {
 #ifndef SURVEY_OUTLIVES_MAP
     if
     :: (slot[me] == TAKING && best[me] > copy[me] && copy[source[me]] == best[me] && owner[source[me]] != source[me]
-       && taker[source[me]] == NOBODY && !silent(source[me])) -> give(source[me])
-    :: true
-    fi;
-    cancel(me)
+       && slot[source[me]] != TAKING && taker[source[me]] == NOBODY && !silent(source[me])) -> give(source[me]); cancel(me)
+    :: slot[me] == TAKING && (offered[me] || found[me]) /* the transfer goes on */
+    :: cancel(me)
+    fi
 #endif
 }
 
-#define NEXT ((me + 1) % N)
-#define LAST ((me + 2) % N)
+/* Any copy may have been offered before it was given away. */
+#define offers(m) (owner[me] == me && !working(me) && slot[me] != TAKING && copy[m] > copy[me])
+
+inline accept(m) {
+    forget(me);
+    slot[me] = TAKING; offered[me] = true; best[me] = copy[m]; source[me] = m; untaken[me] = true
+}
 
 active [N] proctype member() provided (!silent(me)) {
 end:
     do
     :: atomic { changes < CHANGES -> if :: changeMap(0) :: changeMap(1) :: changeMap(2) fi }
     :: d_step { owner[me] == me && (slot[me] == NONE || slot[me] == RELEASED) -> slot[me] = ASKING }
+    :: d_step { offers(NEXT) -> accept(NEXT) }
+    :: d_step { offers(LAST) -> accept(LAST) }
     :: d_step { slot[me] == ASKING && !answered(NEXT) -> survey(NEXT) }
     :: d_step { slot[me] == ASKING && !answered(LAST) -> survey(LAST) }
     :: d_step { slot[me] == ASKING || slot[me] == TAKING -> cancel(me) }
     :: d_step {
-        (slot[me] == ASKING && answered(0) && answered(1) && answered(2) && (found[me] || !slow[me])
+        (slot[me] == ASKING && answered(0) && answered(1) && answered(2)
+#ifndef MISSES_MOVE
+        && (found[me] || !moved[me])
+#endif
 #ifndef NO_FAILOVER_DELAY
         && (found[me] || pause != 1)
 #endif
@@ -100,8 +130,12 @@ end:
     :: d_step {
         (slot[me] == TAKING && best[me] > copy[me] && !granted[me] && !silent(source[me])
         && copy[source[me]] == best[me] && owner[source[me]] != source[me]
+        && slot[source[me]] != TAKING
+#ifndef TRUSTS_OLD_OFFER
+        && (!offered[me] || taker[source[me]] == NOBODY)
+#endif
 #ifndef GIVES_TWICE
-        && (!found[me] || taker[source[me]] == NOBODY || taker[source[me]] == me)
+        && (!untaken[me] || taker[source[me]] == NOBODY || taker[source[me]] == me)
 #endif
         ) -> give(source[me]); granted[me] = true
        }
@@ -114,7 +148,7 @@ end:
         )) ->
         assert(!working(0) && !working(1) && !working(2));
         assert(best[me] == latest || copy[me] == latest);
-        latest++; copy[me] = latest; slot[me] = ACTIVE; taker[me] = NOBODY; forget(me)
+        latest++; copy[me] = latest; slot[me] = (owner[me] == me -> ACTIVE : RELEASED); taker[me] = NOBODY; forget(me)
        }
     :: d_step {
         (slot[me] == RELEASED && owner[me] != me
@@ -130,10 +164,7 @@ active proctype pauses() {
     pause = 1;
     d_step {
         pause = 2;
-        cancel(0);
-        cancel(1);
-#ifndef TRUSTS_SLOW_SURVEY
-        slow[2] = (slot[2] == ASKING)
-#endif
+        if :: !offered[0] && !(slot[0] == TAKING && found[0]) -> cancel(0) :: else fi;
+        if :: !offered[1] && !(slot[1] == TAKING && found[1]) -> cancel(1) :: else fi
     }
 }

@@ -265,6 +265,11 @@ public final class Node {
         antiEntropy.rejoin(join, address, replay, out);
     }
 
+    /** Exchanges member lists with a live member that has shown another view, ahead of the periodic push/pull. */
+    public void compareMembers(String member, Outbox out) {
+        antiEntropy.compare(member, out);
+    }
+
     /** Notes a member that an earlier process knew, so that {@link #rejoin} recognizes its cluster. */
     public void remember(String name, Address address) {
         membership.boundary().remember(name, address);

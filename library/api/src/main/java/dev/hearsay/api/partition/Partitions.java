@@ -170,7 +170,9 @@ public interface Partitions extends AutoCloseable {
         /**
          * Sets what starts work on a partition that this node owns. It gets the partition and the state that the former
          * owner's {@link #onRelease} returned. The state is empty at first and after a crash. An exception is logged,
-         * and the partition counts as acquired.
+         * and the partition counts as acquired. If the state is not empty, the node keeps it: requests to the partition
+         * fail, both callbacks are repeated every 10 s, and the next owner gets that state instead of the result of
+         * {@link #onRelease}.
          *
          * <p>Either callback turns the handover on. They run one at a time, and alternate for each partition. The first
          * call may come before {@link #build} returns.
@@ -180,7 +182,7 @@ public interface Partitions extends AutoCloseable {
         /**
          * Sets what ends work on a partition. It returns the state for the next owner: at most
          * {@value Partitions#MAX_STATE_BYTES} bytes, which must not change afterwards. An exception, null or a larger
-         * state is logged, and the next owner gets an empty state.
+         * state is logged and counted, and the next owner gets an empty state.
          */
         Builder onRelease(IntFunction<byte[]> action);
 

@@ -161,6 +161,16 @@ public final class AntiEntropy {
         }
     }
 
+    /** Begins an exchange with that member, if it is alive and can tell the differences. */
+    public void compare(String name, Outbox out) {
+        Member partner = table.find(name);
+        if (partner != null
+                && partner.state() == MemberState.ALIVE
+                && node.peers().can(partner, Peers.Ability.DIFFERENCES)) {
+            ask(PendingSync.periodic(partner.address(), Kind.DIGEST), digests.brief(), out);
+        }
+    }
+
     /** Finds a partner when all others are suspect. They may have restarted, and not know to whom they should refute. */
     private List<Member> answeringSuspect() {
         for (int i = 0; i < table.live(); i++) {

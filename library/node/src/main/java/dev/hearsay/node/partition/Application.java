@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BinaryOperator;
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Calls the application's side of a handover on its executor, in order. Runs on the loop. */
 final class Application {
+    /** The pause before a failed {@code onAcquire} gets its state again. A guess. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final Host host;
     private final HandoverSettings settings;
     private final HandoverLog log;
@@ -37,7 +41,14 @@ final class Application {
         /** Null until the release begins. */
         @Nullable CompletableFuture<byte[]> state;
 
+        /** The state until {@code onAcquire} has returned from it. The next owner gets it in place of a release's result. */
+        final AtomicReference<byte[]> unread = new AtomicReference<>(Slot.NO_STATE);
+
         int unanswered;
+
+        byte[] unread() {
+            return requireNonNull(unread.get());
+        }
     }
 
     private record Call(String callback, int partition, Runnable action, Runnable otherwise)
@@ -68,14 +79,41 @@ final class Application {
 
     /** See {@link HandoverOutbox#acquire}. */
     void acquire(int partition, List<byte[]> states) {
-        work.put(partition, new Work());
-        AtomicReference<byte[]> ours = new AtomicReference<>(states.isEmpty() ? Slot.NO_STATE : states.get(0));
+        Work held = new Work();
+        work.put(partition, held);
+        AtomicReference<byte[]> ours = held.unread;
+        ours.set(states.isEmpty() ? Slot.NO_STATE : states.get(0));
         states.stream().skip(1).filter(theirs -> theirs.length > 0).forEach(theirs -> merge(partition, ours, theirs));
-        calls.offer(new Call(
-                "onAcquire",
-                partition,
-                () -> settings.onAcquire().accept(partition, requireNonNull(ours.get())),
-                () -> {}));
+        start(partition, held);
+    }
+
+    private void start(int partition, Work held) {
+        Runnable call = () -> {
+            try {
+                settings.onAcquire().accept(partition, held.unread());
+                held.unread.set(Slot.NO_STATE);
+            } finally {
+                if (held.unread().length > 0) {
+                    host.loop().execute(() -> onAcquireFailed(partition, held));
+                }
+            }
+        };
+        calls.offer(new Call("onAcquire", partition, call, () -> {}));
+    }
+
+    private void onAcquireFailed(int partition, Work held) {
+        log.acquireFailed(partition);
+        Runnable release = () -> {
+            var unused = settings.onRelease().apply(partition);
+        };
+        Runnable retry = () -> {
+            if (held.state == null) {
+                // The callbacks alternate, and the failed one may have begun some work.
+                calls.offer(new Call("onRelease", partition, release, () -> {}));
+                start(partition, held);
+            }
+        };
+        host.loop().schedule(retry, RETRY_NANOS);
     }
 
     private void merge(int partition, AtomicReference<byte[]> ours, byte[] theirs) {
@@ -115,7 +153,11 @@ final class Application {
         calls.offer(new Call(
                 "onRequest",
                 partition,
-                () -> begun.complete(handler.get()),
+                () -> begun.complete(
+                        held.unread().length == 0
+                                ? handler.get()
+                                : CompletableFuture.completedFuture(KeyCall.Outcome.FAILED.reply(
+                                        "onAcquire has failed on the state of partition " + partition))),
                 () -> begun.completeExceptionally(new IllegalStateException("the executor is shut down"))));
         return reply;
     }
@@ -129,10 +171,16 @@ final class Application {
         CompletableFuture<byte[]> returned = new CompletableFuture<>();
         CompletableFuture<byte[]> state = host.onLoop(returned);
         held.state = state;
-        Runnable withoutState = () -> returned.complete(Slot.NO_STATE);
+        Runnable withoutState = () -> {
+            if (!returned.isDone() && held.unread().length == 0) {
+                host.loop().execute(() -> log.discarded(partition, Discard.RELEASE_FAILED));
+            }
+            returned.complete(held.unread());
+        };
         Runnable call = () -> {
             try {
-                returned.complete(check(settings.onRelease().apply(partition)));
+                byte[] result = settings.onRelease().apply(partition);
+                returned.complete(held.unread().length > 0 ? held.unread() : check(result));
             } finally {
                 withoutState.run();
             }

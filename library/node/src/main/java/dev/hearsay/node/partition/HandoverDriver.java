@@ -212,6 +212,15 @@ final class HandoverDriver implements HandoverOutbox {
     }
 
     @Override
+    public void compareMembers(String member) {
+        host.loop().execute(() -> {
+            if (!host.loop().stopped()) {
+                host.loop().turn((node, now, out) -> node.compareMembers(member, out));
+            }
+        });
+    }
+
+    @Override
     public void give(long request, byte[] state, boolean repeated) {
         CompletableFuture<byte[]> reply = requireNonNull(takes.remove(request));
         byte[] grant = Texts.tagged(1, state);

@@ -2,6 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.partition.HandoverOutbox.Discard;
+import dev.hearsay.node.runtime.ConditionKind;
 import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.LogLimit;
 import java.util.ArrayList;
@@ -72,6 +73,15 @@ final class HandoverLog {
                 some(partitions),
                 why.reason));
         discards.clear();
+    }
+
+    void acquireFailed(int partition) {
+        host.loop()
+                .conditions()
+                .observe(
+                        ConditionKind.ACQUIRE_FAILING,
+                        "onAcquire has failed on the state of partition " + partition + " of '" + settings.name() + "'",
+                        "see the exception in the log. Stop this member with a leave, which passes the state on unchanged");
     }
 
     void failedOver(String member) {

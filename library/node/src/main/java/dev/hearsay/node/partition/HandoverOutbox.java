@@ -33,6 +33,7 @@ interface HandoverOutbox {
     enum Discard {
         CONFLICT("another member had an older state, as after a split. Set onConflict on all members to merge them"),
         MERGE_FAILED("onConflict has failed"),
+        RELEASE_FAILED("onRelease has failed"),
         NO_HEIR("no other member takes part"),
         LEAVE_TIMEOUT(
                 "nobody took them within the leave's time. Check the other members, or raise leaveTimeout and the leave's budget"),
@@ -53,6 +54,9 @@ interface HandoverOutbox {
 
     /** Leads to {@link PartitionHandover#onGone} if the member's machine refuses a connection. */
     void checkGone(String member);
+
+    /** Has membership compare its list with the member's. */
+    void compareMembers(String member);
 
     /** Answers a take. A repeated answer must wait until the links are free. */
     void give(long request, byte[] state, boolean repeated);

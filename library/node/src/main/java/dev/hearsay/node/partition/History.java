@@ -30,6 +30,10 @@ record History(Lineage lineage, long beganNanos, List<Lineage> settled) {
                         .anyMatch(each -> each.origin() == theirs.origin() && each.handovers() >= theirs.handovers());
     }
 
+    boolean conflictsWith(History other) {
+        return !lineage.equals(other.lineage) && !replaces(other) && !other.replaces(this);
+    }
+
     /**
      * Returns the history of the copy that replaces this one and its rivals.
      *

@@ -20,6 +20,7 @@ import java.util.function.Function;
 record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory> {
     private static final int SENDER = 1;
     private static final int HISTORIES = 2;
+    private static final int MOVES = 3;
     private static final int ACTIVE = 1;
     private static final int RESERVED = 2;
     private static final int GIVEN = 4;
@@ -41,7 +42,8 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
                 + value.items().size() * ITEM_BYTES
                 + peers.length
                 + sender.length
-                + histories.length);
+                + histories.length
+                + (value.takesOffers() ? 1 + Long.BYTES : 0));
         out.putInt(value.keyspace())
                 .putLong(value.version())
                 .putInt(value.items().size());
@@ -50,7 +52,11 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
             out.put((byte)
                     ((item.active() ? ACTIVE : 0) | (item.reserved() ? RESERVED : 0) | (item.given() ? GIVEN : 0)));
         }
-        return out.put(peers).put(sender).put(histories).array();
+        out.put(peers).put(sender).put(histories);
+        if (value.takesOffers()) {
+            out.put((byte) MOVES).putLong(value.unmovedNanos());
+        }
+        return out.array();
     }
 
     private byte[] histories(List<Item> items) {
@@ -91,7 +97,9 @@ record InventoryCodec(long nowNanos, long poolMillis) implements Codec<Inventory
             List<String> silent = sender.isEmpty() ? List.of() : list(in, Texts::read);
             boolean histories = !sender.isEmpty() && in.hasRemaining() && in.get() == HISTORIES;
             items.replaceAll(item -> histories && item.history().exists() ? withHistory(item, in) : item);
-            return new Inventory(keyspace, version, items, peers, sender, silent, histories);
+            long unmoved =
+                    histories && in.hasRemaining() && in.get() == MOVES ? Math.max(0, in.getLong()) : Inventory.UNTOLD;
+            return new Inventory(keyspace, version, items, peers, sender, silent, histories, unmoved);
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("the inventory is cut short after " + bytes.length + " bytes", e);
         }

@@ -27,15 +27,18 @@ import org.jspecify.annotations.Nullable;
  * each other input.
  *
  * <pre>
- *   owner                      each peer
- *    |--- inventory (survey) ---&gt;|   "reserved" if it is the owner, too; else its copy, if any
- *    |--- take -----------------&gt;|   onRelease
+ *   owner                       holder
+ *    |&lt;------ inventory (offer) -|
+ *    |--- take -----------------&gt;|   onRelease. Only the first take of an offer is granted
  *    |&lt;------------------ state -|
  *   onAcquire
  *    |&lt;------ inventory (offer) -|   repeated until the owner's copy replaces its own, which it then drops
  * </pre>
  *
- * A change of the map cancels a survey. Of two owners that know each other, the later one is therefore refused, or finds
+ * For a partition that nobody offers, the owner sends an inventory to each peer: a survey. A peer answers "reserved" if it
+ * is the owner, too, or is taking the partition. Otherwise it shows its copy, if any, and says when it last gave one away.
+ *
+ * <p>A change of the map cancels a survey. Of two owners that know each other, the later one is therefore refused, or finds
  * the partition held. Whole maps need not agree, so one dispute does not stop other partitions from moving.
  *
  * <p>Some members cannot be asked: a silent one, or those that a starting node has not met. A partition still moves then
@@ -76,6 +79,8 @@ final class PartitionHandover {
     private final Roster roster;
     private final Questions questions = new Questions();
     private final Transfers transfers = new Transfers();
+    private final Moves moves = new Moves();
+    private final Disputes disputes;
 
     /** The partitions that this node owns or has a copy of. */
     private final Map<Integer, Slot> slots = new TreeMap<>();
@@ -97,6 +102,7 @@ final class PartitionHandover {
         this.map = map;
         this.now = now;
         this.out = out;
+        this.disputes = new Disputes(now.nanos);
         this.roster = new Roster(self, settings, map);
     }
 
@@ -121,7 +127,7 @@ final class PartitionHandover {
         }
 
         questions.begin(question -> out.ask(question, new Inventory(map, self, question.items())));
-        transfers.begin(transfer -> out.take(transfer, new Inventory(map, self, List.of(transfer.copy.item()))));
+        transfers.begin(transfer -> out.take(transfer, new Inventory(map, self, List.of(transfer.wanted()))));
         if (phase == Phase.STOPPED && slots.isEmpty()) {
             out.ended();
         }
@@ -135,6 +141,7 @@ final class PartitionHandover {
         List<String> silent = roster.in(Roster.State.SILENT);
         boolean changed = stage != arrival || next.version() != map.version() || timers.isEmpty();
         roster.follow(next, members, now.nanos);
+        moves.follow(self, map, next, now.nanos);
         if (settings.amongService() && stage != arrival) {
             // The catalog may lag, and does not show a member that has deregistered but still works.
             members.forEach(member -> roster.add(member.name()));
@@ -222,14 +229,22 @@ final class PartitionHandover {
         return map.owns(self, partition);
     }
 
+    private boolean wants(int partition) {
+        return phase == Phase.RUNNING && owns(partition);
+    }
+
     private void cancel() {
         survey = null;
         questions.cancel();
         transfers.cancel();
         timers.remove(Timer.Kind.RETRY);
         for (Slot slot : slots.values()) {
+            if (phase != Phase.STOPPED
+                    && slot.source().filter(roster::isRunning).isPresent()) {
+                continue;
+            }
             slot.cancel();
-            if (!owns(slot.partition) || phase != Phase.RUNNING) {
+            if (!wants(slot.partition)) {
                 slot.transfers.clear();
             }
         }
@@ -259,10 +274,16 @@ final class PartitionHandover {
     /** Asks for the partitions that this node lacks, and offers those that it should not have. */
     private void attempt() {
         if (phase == Phase.RUNNING && arrival != Arrival.Stage.HELD) {
-            List<Slot> wanted = map.ownedBy(self).stream()
-                    .map(partition -> slots.computeIfAbsent(partition, Slot::new))
-                    .filter(slot -> slot.is(State.NONE) || slot.is(State.RELEASED))
-                    .toList();
+            List<Slot> wanted = new ArrayList<>();
+            for (int partition : map.ownedBy(self)) {
+                Slot slot = slots.computeIfAbsent(partition, Slot::new);
+                long wait = slot.is(State.NONE) ? moves.waitNanos(partition, roster, now.nanos) : 0;
+                if (wait > 0) {
+                    wake(Timer.Kind.RETRY, now.nanos + wait);
+                } else if (slot.is(State.NONE) || slot.is(State.RELEASED)) {
+                    wanted.add(slot);
+                }
+            }
             if (!wanted.isEmpty() && survey == null) {
                 survey = new Survey(wanted, now.nanos);
             } else if (!wanted.isEmpty()) {
@@ -277,7 +298,7 @@ final class PartitionHandover {
         }
         Map<String, List<Item>> offers = new TreeMap<>();
         for (Slot slot : slots.values()) {
-            if (!owns(slot.partition)) {
+            if (!owns(slot.partition) && !slot.is(State.TAKING)) {
                 offers.computeIfAbsent(map.ownersOf(slot.partition).get(0), owner -> new ArrayList<>())
                         .add(slot.item());
             }
@@ -290,9 +311,12 @@ final class PartitionHandover {
         roster.onAnswer(member);
         Optional<String> unknown =
                 theirs.peers().stream().filter(roster::awaitsNewsOf).findFirst();
+        if (disputes.onAnswer(member, unknown.isPresent() || theirs.version() != map.version(), now.nanos)) {
+            out.compareMembers(member);
+        }
         if (theirs.keyspace() != Inventory.keyspace(map)) {
             onUnanswered(question, member + " has another count or keyHash: all members must have the same settings");
-        } else if (unknown.isPresent()) {
+        } else if (unknown.isPresent() && question.purpose() == Purpose.SURVEY) {
             onUnanswered(question, member + " sees " + unknown.get() + " running, and this node does not");
         } else {
             theirs.peers().forEach(roster::add);
@@ -310,7 +334,7 @@ final class PartitionHandover {
         boolean current = questions.end(question);
         if (current && question.purpose() == Purpose.SURVEY) {
             requireNonNull(survey).outOfReach.addAll(roster.outOfReach(theirs));
-            survey.onAnswer(question.member(), theirs.items());
+            survey.onAnswer(question.member(), theirs, now.nanos);
         } else if (current && question.purpose() == Purpose.OFFER) {
             dropReplaced(theirs);
             if (question.items().stream().anyMatch(item -> slots.containsKey(item.partition()))) {
@@ -363,6 +387,9 @@ final class PartitionHandover {
                     .map(copy -> otherMap(copy.member()))
                     .findFirst()
                     .orElse(over.failure);
+            if (obstacle == null && over.overtaken && !slot.foundHolder()) {
+                obstacle = "partitions keep moving between other members";
+            }
             if (obstacle == null && (slot.foundHolder() || (knowsAll && over.outOfReach.isEmpty()))) {
                 slot.take().forEach(transfers::add);
                 slot.yields()
@@ -389,7 +416,14 @@ final class PartitionHandover {
 
     void onTaken(Transfer transfer, byte[] state) {
         transfer.bytes = state;
-        end(transfer).ifPresent(slot -> slot.acquireIfComplete(now, salt, out));
+        end(transfer).ifPresent(slot -> {
+            if (wants(slot.partition)) {
+                slot.acquireIfComplete(now, salt, out);
+            } else {
+                slot.keep(state);
+                restart();
+            }
+        });
     }
 
     /** @param failure null if the member has refused */
@@ -398,7 +432,9 @@ final class PartitionHandover {
             if (failure == null) {
                 slot.transfers.remove(transfer);
             }
-            if (slot.is(State.TAKING)) {
+            if (!wants(slot.partition)) {
+                restart();
+            } else if (slot.is(State.TAKING)) {
                 slot.cancel();
                 retry(failure == null ? otherMap(transfer.copy.member()) : failure);
             }
@@ -426,8 +462,10 @@ final class PartitionHandover {
     // ---- what other members ask
 
     Inventory onInventory(String from, Inventory asked) {
+        long unmoved = moves.unmovedNanos(asked.items(), now.nanos);
         if (phase == Phase.STOPPED && slots.isEmpty()) {
-            return new Inventory(asked.keyspace(), asked.version(), List.of(), List.of(), self, List.of(), true);
+            return new Inventory(
+                    asked.keyspace(), asked.version(), List.of(), List.of(), self, List.of(), true, unmoved);
         }
         if (asked.keyspace() != Inventory.keyspace(map) || roster.awaitsNewsOf(from)) {
             // This node could not tell later askers about an unknown one, so that one has to wait.
@@ -449,11 +487,23 @@ final class PartitionHandover {
             int partition = theirs.partition();
             Slot slot = slots.get(partition);
             if (slot != null && roster.isRunning(from)) {
-                compare(slot, theirs);
+                if (wants(partition)) {
+                    slot.notice(theirs.history());
+                }
+                if (wants(partition)
+                        && arrival != Arrival.Stage.HELD
+                        && asked.hasSoleCopy(theirs)
+                        && slot.accepts(theirs)) {
+                    accept(slot, new Slot.Copy(from, theirs));
+                } else {
+                    compare(slot, theirs);
+                }
             }
             Item ours = slot == null ? Item.none(partition) : slot.item();
             // A release without a failover delay does not wait by itself, but it respects a reservation.
             if (owns(partition)
+                    || (slot != null && slot.is(State.TAKING))
+                    || moves.mayMislead(asked, theirs, now.nanos)
                     || (asked.sender().isEmpty() && !silent.contains(from) && roster.silentMemberOwned(partition))) {
                 items.add(ours.reserve());
             } else if (slot != null) {
@@ -463,7 +513,15 @@ final class PartitionHandover {
         List<String> peers = roster.running().stream()
                 .filter(peer -> asked.version() != map.version() || !roster.inMap(peer))
                 .toList();
-        return new Inventory(asked.keyspace(), map.version(), items, peers, self, silent, true);
+        return new Inventory(asked.keyspace(), map.version(), items, peers, self, silent, true, unmoved);
+    }
+
+    private void accept(Slot slot, Slot.Copy offer) {
+        if (survey != null && survey.slots.remove(slot.partition, slot) && survey.slots.isEmpty()) {
+            survey = null;
+            questions.cancel(Purpose.SURVEY);
+        }
+        transfers.add(slot.accept(offer));
     }
 
     private void compare(Slot slot, Item theirs) {
@@ -473,8 +531,8 @@ final class PartitionHandover {
             }
         } else if (slot.is(State.ACTIVE)) {
             slot.meet(theirs, settings.onConflict() != null, out);
-        } else if (theirs.active()) {
-            // The last survey may have missed this holder.
+        } else if (theirs.history().exists() && !slot.is(State.TAKING)) {
+            // The last survey may have missed this copy.
             wake(Timer.Kind.RETRY, now.nanos + retryNanos);
         }
     }
@@ -485,9 +543,15 @@ final class PartitionHandover {
                 wanted.keyspace() == Inventory.keyspace(map) && wanted.items().size() == 1
                         ? slots.get(wanted.items().get(0).partition())
                         : null;
-        return slot != null
-                && !owns(slot.partition)
-                && slot.give(request, from, wanted.items().get(0), out);
+        if (slot == null || owns(slot.partition)) {
+            return false;
+        }
+        boolean first = !slot.item().given();
+        boolean granted = slot.give(request, from, wanted, out);
+        if (granted && first) {
+            moves.onGiven(slot.partition, now.nanos);
+        }
+        return granted;
     }
 
     PartitionMap map() {
@@ -552,7 +616,9 @@ final class PartitionHandover {
         earlier.leave(0);
         earlier.releaseAll();
         if (fits) {
+            earlier.slots.values().forEach(Slot::cancel);
             earlier.slots.forEach((partition, slot) -> slots.put(partition, slot.inherit()));
+            moves.inherit(earlier.moves);
         }
         earlier.stop(fits ? null : Discard.STOPPED);
         return fits;

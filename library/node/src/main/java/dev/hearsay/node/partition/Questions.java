@@ -23,8 +23,13 @@ final class Questions {
 
     void add(Purpose purpose, String member, List<Item> items) {
         Question question = new Question(++last, purpose, member, items);
-        if (open.putIfAbsent(new Key(purpose, member), question) == null) {
-            waiting.add(question);
+        if (open.putIfAbsent(new Key(purpose, member), question) != null) {
+            return;
+        }
+        if (purpose == Purpose.OFFER) {
+            waiting.addFirst(question);
+        } else {
+            waiting.addLast(question);
         }
     }
 
@@ -38,6 +43,11 @@ final class Questions {
     /** Returns false if the question was cancelled. */
     boolean end(Question question) {
         return open.remove(new Key(question.purpose(), question.member()), question);
+    }
+
+    void cancel(Purpose purpose) {
+        open.keySet().removeIf(key -> key.purpose == purpose);
+        waiting.removeIf(question -> question.purpose() == purpose);
     }
 
     void cancel() {

@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  *   from               to                 when
  *   NONE, RELEASED     ASKING             this node is the owner, and a survey begins
  *   ASKING             TAKING             all peers have answered, and none is the owner, too
+ *   any of these three TAKING             this node is the owner, and a peer offers the sole copy
  *   TAKING             ACTIVE             all copies are released and have arrived: onAcquire
- *   ASKING, TAKING     NONE or RELEASED   the map has changed, or a peer has refused or not answered
+ *   TAKING             RELEASED           the same, but this node is no longer the owner, and passes the state on
+ *   ASKING, TAKING     NONE or RELEASED   a peer has refused or not answered, or the map has changed and no sole copy is on its way
  *   ACTIVE             DRAINING           another member takes it, its state is in conflict, or the work ends: onRelease
  *   DRAINING           RELEASED           onRelease has returned
  *   RELEASED           NONE               the owner works on a copy that replaces this one, or the handover has stopped
@@ -63,6 +65,9 @@ final class Slot {
     /** While TAKING, the copies that no other replaces, the oldest first. This node's own has no member. */
     private List<Copy> rivals = List.of();
 
+    /** Whether peers have shown copies that are in conflict. Only a survey brings them together. */
+    private boolean contested;
+
     Slot(int partition) {
         this.partition = partition;
     }
@@ -91,6 +96,46 @@ final class Slot {
     void ask() {
         move(State.ASKING, State.NONE, State.RELEASED);
         answers.clear();
+    }
+
+    /** Notes a peer's copy. One that is in conflict with those being taken ends that attempt. */
+    void notice(History shown) {
+        List<History> known = answers.stream()
+                .map(copy -> copy.item.history())
+                .filter(History::exists)
+                .toList();
+        contested |= shown.exists() && known.stream().anyMatch(shown::conflictsWith);
+        if (is(State.TAKING) && contested && shown.exists() && known.stream().allMatch(shown::conflictsWith)) {
+            cancel();
+        }
+    }
+
+    /** Returns whether an offered copy is all that this node needs. */
+    boolean accepts(Item offer) {
+        return (is(State.NONE) || is(State.RELEASED) || is(State.ASKING))
+                && !contested
+                && (!hasCopy() || offer.history().replaces(history))
+                && transfers.stream().noneMatch(each -> each.isInFlight() || each.hasArrived());
+    }
+
+    /** Returns the transfer that brings an offered copy. */
+    Transfer accept(Copy offer) {
+        cancel();
+        ask();
+        answers.add(offer);
+        transfers.clear();
+        Transfer transfer = take().get(0);
+        transfer.offered = true;
+        return transfer;
+    }
+
+    /** Returns the member from which the sole copy is on its way. That move needs nobody else's consent. */
+    Optional<String> source() {
+        return transfers.stream()
+                .filter(each -> is(State.TAKING) && rivals.size() == 1 && each.isInFlight())
+                .filter(each -> each.offered || each.copy.item.active())
+                .map(each -> each.copy.member)
+                .findFirst();
     }
 
     /** Ends an attempt to acquire the partition, if there is one. */
@@ -145,6 +190,7 @@ final class Slot {
                 .toList();
         transfers.clear();
         transfers.addAll(needed);
+        needed.forEach(each -> each.offered = false);
         return needed;
     }
 
@@ -185,9 +231,20 @@ final class Slot {
         history = rivals.isEmpty()
                 ? new History(new Lineage(now.poolMillis() - salt, 0), now.nanos(), List.of())
                 : successor(forks ? salt : 0);
-        move(State.ACTIVE, State.TAKING);
-        released = NO_STATE;
+        endTaking(State.ACTIVE, NO_STATE);
+    }
+
+    /** Keeps the sole copy for the next owner, without working on it. */
+    void keep(byte[] bytes) {
+        history = successor(0);
+        endTaking(State.RELEASED, bytes);
+    }
+
+    private void endTaking(State next, byte[] bytes) {
+        move(next, State.TAKING);
+        released = bytes;
         taker = null;
+        contested = false;
         rivals = List.of();
         answers.clear();
         transfers.clear();
@@ -237,10 +294,11 @@ final class Slot {
     }
 
     /** Answers a take as soon as the work has ended. Returns false to refuse it. */
-    boolean give(long request, String member, Item wanted, HandoverOutbox out) {
-        // Whoever saw this node working must look again if another member has taken the state since.
-        boolean overtaken = wanted.active() && taker != null && !taker.equals(member);
-        if (overtaken || !hasCopy() || !history.lineage().equals(wanted.lineage())) {
+    boolean give(long request, String member, Inventory take, HandoverOutbox out) {
+        Item wanted = take.items().get(0);
+        // Whoever saw the sole copy must look again if another member has taken it since. An offer is good only once.
+        boolean overtaken = taker != null && (wanted.reserved() || (take.sawSoleCopy(wanted) && !taker.equals(member)));
+        if (overtaken || is(State.TAKING) || !hasCopy() || !history.lineage().equals(wanted.lineage())) {
             return false;
         }
         if (is(State.RELEASED)) {

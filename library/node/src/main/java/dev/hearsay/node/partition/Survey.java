@@ -11,7 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** An owner's question to all peers about the partitions that it does not hold yet. */
+/** An owner's question to all peers about the partitions that nobody has offered to it. */
 final class Survey {
     /** A verdict on a member that runs takes longer than this with every preset. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -24,6 +24,9 @@ final class Survey {
 
     /** Why the answers are incomplete; null if they are not. */
     @Nullable String failure;
+
+    /** Whether a partition may have gone from a peer that had yet to answer to one that already had. */
+    boolean overtaken;
 
     private final Set<String> asked = new HashSet<>();
     private final long began;
@@ -38,9 +41,11 @@ final class Survey {
         }
     }
 
-    void onAnswer(String member, List<Item> items) {
+    void onAnswer(String member, Inventory answer, long now) {
         unanswered--;
-        for (Item item : items) {
+        // The margin is for clocks that run at different rates.
+        overtaken |= answer.takesOffers() && answer.unmovedNanos() / 2 <= now - began;
+        for (Item item : answer.items()) {
             Slot slot = slots.get(item.partition());
             if (slot != null) {
                 slot.answers.add(new Slot.Copy(member, item));
@@ -63,8 +68,7 @@ final class Survey {
                 && !repeated
                 && now - began >= SLOW_NANOS
                 && !slots.values().stream().allMatch(Slot::foundHolder)) {
-            // This node may have counted as failed meanwhile, and the partition may have moved from a peer that had
-            // yet to answer to one that already had.
+            // This node may have counted as failed meanwhile, and releases before 0.5 do not tell of their moves.
             repeated = true;
             asked.clear();
             outOfReach.clear();

@@ -22,10 +22,22 @@ final class Transfers {
         final Slot.Copy copy;
 
         byte @Nullable [] bytes;
+
+        /** Whether its next request rests on an offer alone, which may be outdated. */
+        boolean offered;
+
         private boolean inFlight;
 
         Transfer(Slot.Copy copy) {
             this.copy = copy;
+        }
+
+        boolean isInFlight() {
+            return inFlight;
+        }
+
+        Inventory.Item wanted() {
+            return offered ? copy.item().reserve() : copy.item();
         }
 
         boolean hasArrived() {

@@ -19,7 +19,7 @@ class HandoverModelTest {
 
     @Test
     void noStateHasTwoHoldersOrLosesTheState() throws Exception {
-        String report = new Spin(folder).search("handover.pml", "-O1", "-DCHANGES=5");
+        String report = new Spin(folder).search("handover.pml", "-O1", "-DCHANGES=6");
         assertTrue(report.contains("errors: 0"), report);
         assertFalse(report.contains("Search not completed") || report.contains("too small"), report);
     }
@@ -33,7 +33,9 @@ class HandoverModelTest {
                 "GIVES_TWICE",
                 "GIVES_BEFORE_RELEASE",
                 "DROPS_WHEN_GIVEN",
-                "TRUSTS_SLOW_SURVEY"
+                "HIDES_TRANSFER",
+                "MISSES_MOVE",
+                "TRUSTS_OLD_OFFER"
             })
     void eachRuleIsNeeded(String fault) throws Exception {
         String report = new Spin(folder).search("handover.pml", "-O0", "-D" + fault);

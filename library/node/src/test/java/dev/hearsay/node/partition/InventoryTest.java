@@ -16,10 +16,10 @@ class InventoryTest {
     private static final InventoryCodec CODEC = new InventoryCodec(0, 10);
     private static final String FIRST_RELEASE =
             "00010000 fffffffffffffffe 00000001 ffff 0000000000000003 0000000000000004 03 00000001 0002 c3a9";
-    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a");
+    private static final Inventory SAMPLE = sample(List.of(new Lineage(5, 6)), "a", Inventory.UNTOLD);
 
     /** Its state is 7 ms old. */
-    private static Inventory sample(List<Lineage> settled, String sender) {
+    private static Inventory sample(List<Lineage> settled, String sender, long unmoved) {
         History history = new History(new Lineage(3, 4), -7_000_000, settled);
         return new Inventory(
                 65_536,
@@ -28,7 +28,8 @@ class InventoryTest {
                 List.of("é"),
                 sender,
                 List.of(),
-                !sender.isEmpty());
+                !sender.isEmpty(),
+                unmoved);
     }
 
     private static void assertBytes(String hex, Inventory inventory) {
@@ -42,11 +43,14 @@ class InventoryTest {
         assertBytes(
                 FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000001 0000000000000005 0000000000000006",
                 SAMPLE);
+        assertBytes(
+                FIRST_RELEASE + "01 0001 61 00000000 02 0000000000000007 00000000 03 0000000000000009",
+                sample(List.of(), "a", 9));
     }
 
     @Test
     void theAgeOfAnEarlierReleasesStateIsEstimatedFromItsOrigin() {
-        assertBytes(FIRST_RELEASE, sample(List.of(), ""));
+        assertBytes(FIRST_RELEASE, sample(List.of(), "", Inventory.UNTOLD));
     }
 
     @Property

@@ -1,0 +1,64 @@
+package dev.hearsay.node.partition;
+
+import dev.hearsay.api.partition.PartitionMap;
+import dev.hearsay.node.partition.Inventory.Item;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** The moves between this node and single members: the offers that it expects, and when it gave copies away. */
+final class Moves {
+    /** How long an owner waits for an offer before it asks everybody: news, a handshake and a request across an ocean. */
+    private static final long OFFER_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /** Releases before 0.5 do not look for moves during a survey, but repeat one that takes half as long as this. */
+    private static final long EARLIER_SURVEY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private record Expected(String member, long until) {}
+
+    private final Map<Integer, Expected> expected = new HashMap<>();
+    private final Map<Integer, Long> givenAt = new HashMap<>();
+
+    /** Expects an offer of each partition that the member has gained from another. */
+    void follow(String self, PartitionMap before, PartitionMap after, long now) {
+        if (before.version() == after.version() || before.members().isEmpty()) {
+            return;
+        }
+        expected.values().removeIf(each -> each.until - now <= 0);
+        for (int partition : after.ownedBy(self)) {
+            if (!before.owns(self, partition)) {
+                expected.put(partition, new Expected(before.ownersOf(partition).get(0), now + OFFER_NANOS));
+            }
+        }
+    }
+
+    /** Returns how much longer to wait for an offer; 0 if none is expected. */
+    long waitNanos(int partition, Roster roster, long now) {
+        Expected offer = expected.get(partition);
+        return offer == null || !roster.isRunning(offer.member) || roster.is(offer.member, Roster.State.ABSENT)
+                ? 0
+                : Math.max(0, offer.until - now);
+    }
+
+    void onGiven(int partition, long now) {
+        givenAt.put(partition, now);
+    }
+
+    /** Returns the value for {@link Inventory#unmovedNanos}. */
+    long unmovedNanos(List<Item> items, long now) {
+        return items.stream()
+                .map(item -> givenAt.get(item.partition()))
+                .mapToLong(at -> at == null ? Long.MAX_VALUE : now - at)
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    /** Returns whether an earlier release asks, and may have missed the member that has just taken the partition. */
+    boolean mayMislead(Inventory asked, Item item, long now) {
+        return !asked.takesOffers() && unmovedNanos(List.of(item), now) < EARLIER_SURVEY_NANOS;
+    }
+
+    void inherit(Moves earlier) {
+        givenAt.putAll(earlier.givenAt);
+    }
+}
