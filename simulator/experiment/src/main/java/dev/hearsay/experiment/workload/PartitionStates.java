@@ -19,6 +19,9 @@ final class PartitionStates {
     /** Ages are exact up to the time that messages take. */
     private static final Duration PRECISION = Duration.ofSeconds(2);
 
+    /** A link that delivers nothing for longer fails. */
+    private static final Duration SILENT_LINK = Duration.ofSeconds(9);
+
     /** The states of a process that is paused for longer may count as new. */
     private static final Duration FROZEN = Duration.ofSeconds(75);
 
@@ -130,7 +133,8 @@ final class PartitionStates {
     void settled(Instance holder, Set<Beginning> held, Duration delay) {
         if (contested()) {
             Beginning oldest = oldest(rivals);
-            Duration margin = PRECISION.plus(delay).plus(stalls(oldest.earliest));
+            Duration margin =
+                    PRECISION.plus(delay).plus(stalls(oldest.earliest)).plus(retransmissions(oldest.earliest));
             boolean close = !merges
                     && rivals.stream()
                             .anyMatch(each -> !each.equals(oldest)
@@ -156,9 +160,18 @@ final class PartitionStates {
 
     /** Returns the longest time for which a message may have waited unread. */
     private Duration stalls(Duration since) {
+        return longest(since, Set.of(Disturbance.Kind.PAUSE, Disturbance.Kind.BLOCK));
+    }
+
+    /** Returns the longest time for which lost segments may have held a message up. */
+    private Duration retransmissions(Duration since) {
+        Duration lossy = longest(since, Set.of(Disturbance.Kind.LOSS));
+        return lossy.compareTo(SILENT_LINK) < 0 ? lossy : SILENT_LINK;
+    }
+
+    private Duration longest(Duration since, Set<Disturbance.Kind> kinds) {
         return stage.disturbances().stream()
-                .filter(each -> (each.kind() == Disturbance.Kind.PAUSE || each.kind() == Disturbance.Kind.BLOCK)
-                        && each.activeSince(since))
+                .filter(each -> kinds.contains(each.kind()) && each.activeSince(since))
                 .map(each ->
                         Objects.requireNonNullElse(each.until(), stage.now()).minus(each.from()))
                 .max(Duration::compareTo)
