@@ -36,6 +36,15 @@ public interface Pool {
      */
     void seeds(Seeds seeds, List<? extends SeedSource> sources);
 
+    /**
+     * Finds out whether a failed member's process has ended, by dialing its last address. Completes with true if its machine
+     * refuses the connection. Anything else proves nothing, and gives false after 2 s: the member may be paused or cut off.
+     * It fails with {@link IllegalStateException} when the node closes.
+     */
+    default CompletableFuture<Boolean> isGone(String member) {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Returns whether this node still waits for the first answer of a seed source, or is trying the seeds in it. */
     boolean awaitsSeedSource();
 }

@@ -1,5 +1,7 @@
 package dev.hearsay.node;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Pool;
 import dev.hearsay.api.SeedSource;
@@ -19,6 +21,9 @@ final class NodePool implements Pool, Feature {
 
     /** The checks slow down to this, because a member may wait for days. */
     private static final long MAX_CHECK_NANOS = 1_000_000_000;
+
+    /** A refusal takes one round trip, and a second more if a packet is lost. */
+    private static final long REFUSAL_NANOS = 2_000_000_000;
 
     private final FeatureContext context;
     private final Joins joins;
@@ -45,6 +50,20 @@ final class NodePool implements Pool, Feature {
     @Override
     public void seeds(Seeds seeds, List<? extends SeedSource> sources) {
         joins.seeds(seeds, sources);
+    }
+
+    @Override
+    public CompletableFuture<Boolean> isGone(String member) {
+        requireNonNull(member, "member is null");
+        CompletableFuture<Boolean> result = context.promises().make();
+        context.loop().command(() -> {
+            Runnable cancel = context.loop().schedule(() -> context.promises().complete(result, false), REFUSAL_NANOS);
+            context.links().checkGone(member, () -> {
+                cancel.run();
+                context.promises().complete(result, true);
+            });
+        });
+        return result;
     }
 
     @Override
