@@ -8,6 +8,7 @@ import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import com.github.benmanes.caffeine.cache.Ticker;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.MemberEvent;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.StateType;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The caches of one instance in a group of instances that invalidate each other. Thread-safe.
@@ -51,6 +53,9 @@ public final class ClusterCaches implements AutoCloseable {
     private final ScheduledExecutorService scheduler;
     private final Freshness freshness;
     private final Publisher publisher;
+
+    /** Null on a wrapper of a cluster that lacks what it needs. The instance then works like one before 0.5. */
+    private volatile @Nullable Reporter reporter;
 
     private ClusterCaches(Builder builder) {
         group = new Group(
@@ -90,6 +95,7 @@ public final class ClusterCaches implements AutoCloseable {
                     "cache group " + group.name() + " is already open on this node: share it, or choose another group");
         }
         onClose.push(() -> open.remove(group.name()));
+        startReporter();
         onClose.push(cluster.state().watch(this::onChange)::close);
         onClose.push(cluster.listen(this::onMember)::close);
         onClose.push(cluster.beforeLeave(publisher::retire)::close);
@@ -103,10 +109,36 @@ public final class ClusterCaches implements AutoCloseable {
         var unused = cluster.closed().whenComplete((done, failure) -> close());
     }
 
+    private void startReporter() {
+        try {
+            var unused = Pool.of(group.cluster());
+            Reporter started = new Reporter(group, publisher, freshness);
+            onClose.push(started.collect()::close);
+
+            reporter = started;
+        } catch (UnsupportedOperationException notForwarded) {
+            LoggerFactory.getLogger(ClusterCaches.class)
+                    .warn(
+                            "Cache group {} sends all heartbeats to all members: the wrapper of its cluster must forward feature and requests",
+                            group.name());
+        }
+    }
+
     private void tick() {
-        publisher.failed(freshness.failed());
-        publisher.publish();
         freshness.refreshAll();
+        List<String> failed = freshness.failed();
+        List<Integer> hashes = failed.stream()
+                .limit(Heartbeat.MAX_FAILED)
+                .map(String::hashCode)
+                .toList();
+        Reporter current = reporter;
+        if (current == null) {
+            publisher.tick(Mode.LEGACY, hashes);
+            return;
+        }
+        boolean stranded = publisher.active() && !current.tick(hashes);
+        publisher.tick(stranded ? Mode.STRANDED : freshness.heartbeatsNeeded() ? Mode.ASSISTING : Mode.QUIET, hashes);
+        freshness.checkGone(failed);
     }
 
     private void onChange(StateChange change) {
@@ -208,7 +240,7 @@ public final class ClusterCaches implements AutoCloseable {
 
         /**
          * Bounds how long a value outlives a missed invalidation: 100 ms to 365 days, 5 s by default. An instance sends
-         * five heartbeats in this time, so use the same value in the whole group.
+         * five reports in this time, so use the same value in the whole group.
          */
         public Builder maxStaleness(Duration bound) {
             maxStaleness = inRange("maxStaleness", bound);
@@ -217,7 +249,8 @@ public final class ClusterCaches implements AutoCloseable {
 
         /**
          * Sets after what silence a failed member counts as dead, not as cut off: 100 ms to 365 days, 1 min by default.
-         * Caching is degraded until then. Afterwards the member's invalidations apply only when it is heard again.
+         * Caching is degraded until then, unless the member is {@linkplain Pool#isGone known to be dead}.
+         * Afterwards the member's invalidations apply only when it is heard again.
          */
         public Builder giveUpAfter(Duration silence) {
             giveUpAfter = inRange("giveUpAfter", silence);

@@ -1,7 +1,9 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.api.Pool;
 import dev.hearsay.api.StateType;
+import dev.hearsay.cache.CollectorView.Confirmation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +30,13 @@ final class Freshness {
     private final LocalCaches caches;
     private final Map<String, Peer> peers = new TreeMap<>();
     private final Newcomers newcomers;
+    private final Set<String> checking = ConcurrentHashMap.newKeySet();
     private long clearedNanos;
+
+    /** How many instances list this one as failed, according to a collector, and when it said so. */
+    private int accusers;
+
+    private long accusedNanos;
     private volatile Verdict verdict;
 
     Freshness(Group group, LocalCaches caches) {
@@ -47,14 +56,70 @@ final class Freshness {
         return current().silent();
     }
 
-    /** Returns the value for {@link Heartbeat#failed}. */
-    synchronized List<Integer> failed() {
+    /** Returns the peers that are waited for, although they are not listed as live. */
+    synchronized List<String> failed() {
         return peers.entrySet().stream()
                 .filter(each ->
                         each.getValue().awaited() && !status(each.getKey()).live())
-                .limit(Heartbeat.MAX_FAILED)
-                .map(each -> each.getKey().hashCode())
+                .map(Map.Entry::getKey)
                 .toList();
+    }
+
+    /** Returns the peers that can collect reports. */
+    synchronized List<String> collectors() {
+        return peers.entrySet().stream()
+                .filter(each -> each.getValue().awaited()
+                        && each.getValue().mode() != Mode.LEGACY
+                        && status(each.getKey()).live())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns whether a peer needs a heartbeat in each interval. */
+    synchronized boolean heartbeatsNeeded() {
+        long now = group.ticker().read();
+        return peers.values().stream().anyMatch(peer -> peer.needsHeartbeats(now));
+    }
+
+    /** Takes a collector's answer. */
+    synchronized void confirm(List<Confirmation> confirmations, int accusing) {
+        long now = group.ticker().read();
+        for (Confirmation each : confirmations) {
+            Peer peer = peers.get(each.member());
+            if (peer != null) {
+                peer.confirm(each, now);
+            }
+        }
+        if (accusing >= accusers || now - accusedNanos > group.heartbeatNanos()) {
+            accusers = accusing;
+            accusedNanos = now;
+        }
+        judge();
+    }
+
+    /** The member's process was found dead by a check that began at that time. */
+    private synchronized void onGone(String member, long checkedNanos) {
+        Peer peer = peers.get(member);
+        long now = group.ticker().read();
+        if (peer != null && !status(member).live() && peer.silentNanos(now) >= now - checkedNanos) {
+            peer.onGone(now, caches);
+            judge();
+        }
+    }
+
+    /** Asks whether the processes of these members are dead, so that they need not be waited for. */
+    void checkGone(List<String> members) {
+        long now = group.ticker().read();
+        for (String member : members) {
+            if (checking.add(member)) {
+                var unused = Pool.of(group.cluster()).isGone(member).whenComplete((gone, failure) -> {
+                    checking.remove(member);
+                    if (failure == null && gone) {
+                        onGone(member, now);
+                    }
+                });
+            }
+        }
     }
 
     private Verdict current() {
@@ -86,8 +151,13 @@ final class Freshness {
     }
 
     synchronized void refresh(String member) {
+        Peer peer = peers.get(member);
+        boolean resumes = peer != null && !peer.awaited();
         read(member);
-        judge();
+        // A verdict walks all peers. Other news can only postpone the deadline, and waits for the next interval.
+        if (resumes || verdict.bypass() || verdict.silent().contains(member)) {
+            judge();
+        }
     }
 
     private void read(String member) {
@@ -113,7 +183,7 @@ final class Freshness {
         boolean restarted = status.live() && fact == null && !peer.awaits(listed.orElseThrow());
         // A peer that was never heard alive is not waited for. Its next heartbeat only gets the time to arrive.
         long patience = peer.awaited() ? group.giveUpNanos() : group.stalenessNanos();
-        boolean overdue = (!status.live() || fact == null) && now - peer.confirmedNanos() >= patience;
+        boolean overdue = (!status.live() || fact == null) && peer.silentNanos(now) >= patience;
         if (status == ClusterMember.Status.LEFT) {
             peer.onLeft(listed.orElseThrow(), caches);
         } else if (restarted) {
@@ -160,7 +230,10 @@ final class Freshness {
                 silent.add(each.getKey());
             }
         }
-        boolean bypass = connected < cutOff + silent.size();
+        int accusing = now - accusedNanos < group.stalenessNanos()
+                ? Math.min(Math.max(0, accusers - cutOff), connected - 1)
+                : 0;
+        boolean bypass = connected - accusing < cutOff + accusing + silent.size();
         if (!silent.isEmpty()) {
             if (now - clearedNanos >= group.stalenessNanos() || (bypass && !verdict.bypass())) {
                 caches.clear();

@@ -7,7 +7,18 @@ import dev.hearsay.api.Cluster;
 record Group(Cluster cluster, String name, long stalenessNanos, long giveUpNanos, Ticker ticker) {
     private static final int HEARTBEATS_PER_BOUND = 5;
 
-    /** Returns the key of the fact that holds an instance's {@link Heartbeat}. */
+    /** Returns how far two monotonic clocks may drift apart in this time. */
+    static long drift(long nanos) {
+        return nanos / 1000;
+    }
+
+    /** Returns an instance's rank as a collector. The lowest come first, in every release. */
+    long rank(String member) {
+        long mixed = (31L * name.hashCode() + member.hashCode()) * 0x9E3779B97F4A7C15L;
+        return (mixed ^ (mixed >>> 32)) * 0x9E3779B97F4A7C15L;
+    }
+
+    /** Returns the key of the fact that holds an instance's {@link Heartbeat}, and the name of its reports. */
     String factKey() {
         return "hearsay.cache/" + name;
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param truncated by cache, the number of the last invalidation whose key is not told
  * @param recent the last invalidations, oldest first
  * @param failed the hash codes of the names of instances that the sender lists as failed, and so does not gossip to
+ * @param mode absent in releases before 0.5
  */
 record Heartbeat(
         long session,
@@ -33,11 +34,12 @@ record Heartbeat(
         long forgotten,
         Map<Integer, Long> truncated,
         List<Invalidation> recent,
-        List<Integer> failed) {
+        List<Integer> failed,
+        Mode mode) {
     static final int MAX_FAILED = 16;
 
     private static final byte VERSION = 1;
-    private static final int FIXED_BYTES = 5 + 4 * Long.BYTES;
+    private static final int FIXED_BYTES = 6 + 4 * Long.BYTES;
     private static final int ITEM_BYTES = Integer.BYTES + Long.BYTES;
 
     /** Returns invalidations that cover all after this number, which must be at least {@link #forgotten}. */
@@ -63,7 +65,7 @@ record Heartbeat(
         recent.forEach(each -> out.putInt(each.cache()).putLong(each.key()));
         out.put((byte) failed.size());
         failed.forEach(out::putInt);
-        return out.array();
+        return out.put((byte) mode.ordinal()).array();
     }
 
     /** Returns null if the bytes are cut short or have another version. */
@@ -81,7 +83,8 @@ record Heartbeat(
                     in.getLong(),
                     readTruncated(in),
                     readList(in, () -> new Invalidation(in.getInt(), in.getLong())),
-                    readList(in, in::getInt));
+                    readList(in, in::getInt),
+                    in.hasRemaining() ? Mode.of(in.get()) : Mode.LEGACY);
         } catch (BufferUnderflowException cutShort) {
             return null;
         }
@@ -95,7 +98,7 @@ record Heartbeat(
         return truncated;
     }
 
-    private static <T> List<T> readList(ByteBuffer in, Supplier<T> item) {
+    static <T> List<T> readList(ByteBuffer in, Supplier<T> item) {
         List<T> items = new ArrayList<>();
         for (int left = Byte.toUnsignedInt(in.get()); left > 0; left--) {
             items.add(item.get());

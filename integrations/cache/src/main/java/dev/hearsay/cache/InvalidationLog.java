@@ -35,7 +35,11 @@ final class InvalidationLog {
         }
     }
 
-    Heartbeat heartbeat(long now, boolean retired, List<Integer> failed) {
+    Position position() {
+        return new Position(session, sequence);
+    }
+
+    Heartbeat heartbeat(long now, boolean retired, List<Integer> failed, Mode mode) {
         while (!recent.isEmpty() && now - recent.getFirst().nanos() > keepNanos) {
             truncate();
         }
@@ -47,7 +51,8 @@ final class InvalidationLog {
                 forgotten,
                 new LinkedHashMap<>(truncated),
                 recent.stream().map(Logged::invalidation).toList(),
-                failed);
+                failed,
+                mode);
     }
 
     private void truncate() {

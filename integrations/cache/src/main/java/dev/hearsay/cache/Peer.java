@@ -1,17 +1,16 @@
 package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
+import dev.hearsay.cache.CollectorView.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /** What this instance knows of another one in its group. Not thread-safe. */
 final class Peer {
-
-    /** Two monotonic clocks may drift apart by one part in this many. */
-    private static final int DRIFT = 1000;
-
     private final Group group;
+    private HeartbeatClock clock;
     private @Nullable Heartbeat last;
     private long confirmedNanos;
+    private long heardNanos;
     private boolean awaited;
     /** Whether invalidations after the last heartbeat may be missing, and the caches were not cleared for them. */
     private boolean open;
@@ -19,18 +18,34 @@ final class Peer {
     private boolean left;
     /** The member at its last heartbeat or leave; null if this node did not list it. */
     private @Nullable ClusterMember known;
-    /** Since when all heartbeats have arrived late. */
-    private @Nullable Long lateSince;
+    /** A position that was confirmed before its heartbeat has arrived. */
+    private @Nullable Confirmation pending;
 
     Peer(Group group, long now, boolean awaited) {
         this.group = group;
+        this.clock = new HeartbeatClock(group, now);
         this.confirmedNanos = now;
+        this.heardNanos = now;
         this.awaited = awaited;
     }
 
     /** Returns the local time up to which all of the peer's invalidations have been applied. */
     long confirmedNanos() {
         return confirmedNanos;
+    }
+
+    /** Returns the time since its last sign of life. */
+    long silentNanos(long now) {
+        return Math.min(now - confirmedNanos, now - heardNanos);
+    }
+
+    Mode mode() {
+        return last == null ? Mode.LEGACY : last.mode();
+    }
+
+    boolean needsHeartbeats(long now) {
+        return awaited
+                && (mode() == Mode.LEGACY || (mode() == Mode.STRANDED && silentNanos(now) < group.stalenessNanos()));
     }
 
     /** Returns whether the peer's silence may hide invalidations. */
@@ -44,7 +59,7 @@ final class Peer {
     }
 
     boolean considersFailed(String member) {
-        return last != null && last.failed().contains(member.hashCode());
+        return last != null && last.mode().periodic() && last.failed().contains(member.hashCode());
     }
 
     /** Stops waiting for the peer until its next heartbeat. What it did last is unknown. */
@@ -54,6 +69,12 @@ final class Peer {
             open = false;
             caches.clear();
         }
+    }
+
+    /** Notes that the peer's process is dead. One clear covers all that it did. */
+    void onGone(long now, LocalCaches caches) {
+        giveUp(caches);
+        confirmedNanos = now;
     }
 
     /**
@@ -95,17 +116,21 @@ final class Peer {
         long applied = 0;
         if (previous != null && previous.session() == next.session()) {
             applied = previous.sequence();
-            // Time advances by the sender's clock, so a heartbeat that has waited in a queue does not look fresh.
-            long elapsed = next.sentNanos() - previous.sentNanos();
-            confirmedNanos += Math.min(now - confirmedNanos, elapsed + elapsed / DRIFT);
+            long sent = clock.date(next.sentNanos() - previous.sentNanos(), now, caches);
+            // Rare heartbeats cannot be dated well, so they only begin a wait.
+            if ((next.mode().periodic() || !awaited) && sent - confirmedNanos > 0) {
+                confirmedNanos = sent;
+            }
+            heardNanos = sent;
         } else {
             if (previous != null) {
                 // The end of the earlier session, or a whole session in between, may be missing.
                 caches.clear();
             }
             confirmedNanos = now;
+            heardNanos = now;
+            clock = new HeartbeatClock(group, now);
         }
-        resynchronize(now, caches);
         if (applied < next.forgotten()) {
             caches.clear();
         } else {
@@ -120,18 +145,32 @@ final class Peer {
         left = false;
         known = member;
         last = next;
+        Confirmation early = pending;
+        pending = null;
+        if (early != null) {
+            confirm(early, now);
+        }
     }
 
-    /** A lasting delay means that the peer's clock has stood still, as in a suspended machine. */
-    private void resynchronize(long now, LocalCaches caches) {
-        if (now - confirmedNanos < group.stalenessNanos() / 2) {
-            lateSince = null;
-        } else if (lateSince == null) {
-            lateSince = now;
-        } else if (now - lateSince >= group.giveUpNanos()) {
-            caches.clear();
-            confirmedNanos = now;
-            lateSince = null;
+    /** Takes a collector's word. It counts once all invalidations up to that position have been applied. */
+    void confirm(Confirmation confirmation, long now) {
+        Position position = confirmation.position();
+        if (last == null
+                || last.retired()
+                || left
+                || position.session() != last.session()
+                || confirmation.nanos() - confirmedNanos <= 0
+                || now - confirmation.nanos() >= group.stalenessNanos()) {
+            return;
+        }
+        awaited = true;
+        open = true;
+        heardNanos = now - Math.min(now - heardNanos, now - confirmation.nanos());
+        if (position.sequence() <= last.sequence()) {
+            confirmedNanos = confirmation.nanos();
+        } else if (pending == null || pending.position().equals(position)) {
+            // A later position does not replace it: a busy sender would always be ahead.
+            pending = confirmation;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.hearsay.cache;
 
 import dev.hearsay.api.ClusterMember;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -24,6 +25,8 @@ final class Publisher {
     private final ScheduledExecutorService scheduler;
     private final InvalidationLog log;
     private List<Integer> failed = List.of();
+    private byte[] written = {};
+    private Mode mode = Mode.LEGACY;
     private long sentNanos;
     private boolean scheduled;
     private boolean closed;
@@ -56,9 +59,26 @@ final class Publisher {
         }
     }
 
-    /** Sets {@link Heartbeat#failed} for the following heartbeats. */
-    synchronized void failed(List<Integer> instances) {
-        failed = instances;
+    synchronized Position position() {
+        return log.position();
+    }
+
+    /** Returns whether the last heartbeat is in the state. It may have been refused, outranked, or ended by a leap of the clock. */
+    private boolean isPublished() {
+        String self = group.cluster().self().name();
+        return !refused
+                && Arrays.equals(
+                        written, group.cluster().state().snapshot().facts(self).get(group.factKey()));
+    }
+
+    /** Sets these parts of the following heartbeats, and writes one if this interval needs it. */
+    synchronized void tick(Mode next, List<Integer> failedInstances) {
+        boolean due = next.periodic() || next != mode || !isPublished();
+        mode = next;
+        failed = failedInstances;
+        if (due) {
+            publish();
+        }
     }
 
     synchronized void publish() {
@@ -83,10 +103,10 @@ final class Publisher {
     private void write() {
         scheduled = false;
         sentNanos = group.ticker().read();
-        byte[] heartbeat = log.heartbeat(sentNanos, retired, failed).encode();
+        written = log.heartbeat(sentNanos, retired, failed, mode).encode();
         var unused = group.cluster()
                 .state()
-                .fact(group.factKey(), heartbeat)
+                .fact(group.factKey(), written)
                 .whenComplete((done, failure) -> written(failure));
     }
 

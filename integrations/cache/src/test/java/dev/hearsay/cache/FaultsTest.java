@@ -90,7 +90,7 @@ class FaultsTest {
     @Test
     void a_sender_that_dies_unheard_is_noticed_and_later_given_up() {
         changeUnheard();
-        sim.crash(0).heal().run(Instances.BOUND);
+        sim.powerOff(0).heal().run(Instances.BOUND);
         assertEquals(1, app.read(1, 1));
         assertEquals(List.of("n0"), app.caches.get(1).silentMembers());
         sim.run(ofSeconds(60));
@@ -131,7 +131,7 @@ class FaultsTest {
     void late_heartbeats_count_only_once_the_delay_proves_lasting() {
         AtomicLong delay = new AtomicLong();
         app.caches.get(0).close();
-        app.builder(0)
+        app.legacyBuilder(0)
                 .scheduler(sim.scheduler(0), () -> sim.now().toNanos() - delay.get())
                 .start();
         sim.run(ofSeconds(2)).pause(0).run(ofSeconds(8));

@@ -4,7 +4,10 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +32,25 @@ final class Instances {
 
     /** Each monotonic clock has another origin, and the first one overflows. */
     ClusterCaches.Builder builder(int node) {
+        return builder(node, sim.cluster(node));
+    }
+
+    /** On a cluster without features, an instance sends and expects heartbeats as one of 0.4 does. */
+    ClusterCaches.Builder legacyBuilder(int node) {
+        Cluster real = sim.cluster(node);
+        InvocationHandler wrapper = (proxy, method, arguments) -> {
+            if (method.getName().equals("feature")) {
+                throw new UnsupportedOperationException();
+            }
+            return method.invoke(real, arguments);
+        };
+        return builder(node, (Cluster)
+                Proxy.newProxyInstance(Cluster.class.getClassLoader(), new Class<?>[] {Cluster.class}, wrapper));
+    }
+
+    private ClusterCaches.Builder builder(int node, Cluster cluster) {
         long origin = Long.MAX_VALUE / (node + 1) - ofSeconds(6).toNanos();
-        return ClusterCaches.builder(sim.cluster(node))
+        return ClusterCaches.builder(cluster)
                 .scheduler(sim.scheduler(node), () -> origin + sim.now().toNanos());
     }
 

@@ -27,7 +27,7 @@ class PeerTest {
     }
 
     private static Heartbeat heartbeat(long session, long sentNanos, boolean retired) {
-        return new Heartbeat(session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of());
+        return new Heartbeat(session, sentNanos, retired, 0, 0, Map.of(), List.of(), List.of(), Mode.LEGACY);
     }
 
     private void receive(Heartbeat heartbeat) {

@@ -1,0 +1,109 @@
+package dev.hearsay.cache;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.message.RequestType;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports this instance's position to two collectors in each interval, and passes their answers to {@link Freshness}.
+ * All instances rank each other by a hash, so they choose the same two. One answer is enough. Thread-safe.
+ */
+final class Reporter {
+    private static final int COLLECTORS = 2;
+
+    /** The next in rank stands in for one that does not answer, up to this many. Verdicts take out the rest. */
+    private static final int MAX_CHOSEN = 6;
+
+    /** An outranked collector is asked this many times more, until its successor has heard everybody. */
+    private static final int OVERLAP = 3;
+
+    private static final class Contact {
+        final CollectorView view = new CollectorView();
+        int intervalsLeft;
+        boolean waiting;
+        boolean failing;
+    }
+
+    private final Group group;
+    private final Publisher publisher;
+    private final Freshness freshness;
+    private final Collector own;
+    private final RequestType<byte[], byte[]> type;
+    private final Map<String, Contact> contacts = new LinkedHashMap<>();
+
+    Reporter(Group group, Publisher publisher, Freshness freshness) {
+        this.group = group;
+        this.publisher = publisher;
+        this.freshness = freshness;
+        this.own = new Collector(group, publisher.position().session());
+        this.type = RequestType.of(group.factKey());
+    }
+
+    /** Answers the reports of other instances until the subscription is closed. */
+    Cluster.Subscription collect() {
+        return group.cluster()
+                .onRequest(
+                        type,
+                        request -> own.onReport(request.from(), Report.decode(request.payload()))
+                                .encode());
+    }
+
+    /** Returns false if the first two collectors beside this instance both owe an answer. */
+    synchronized boolean tick(List<Integer> failed) {
+        String self = group.cluster().self().name();
+        List<String> candidates = new ArrayList<>(freshness.collectors());
+        candidates.add(self);
+        contacts.keySet().retainAll(candidates);
+        List<Boolean> answering = new ArrayList<>();
+        while (Collections.frequency(answering, true) < COLLECTORS
+                && answering.size() < MAX_CHOSEN
+                && !candidates.isEmpty()) {
+            String member = Collections.min(
+                    candidates, Comparator.comparingLong(group::rank).thenComparing(name -> name));
+            candidates.remove(member);
+            Contact contact = contacts.computeIfAbsent(member, name -> new Contact());
+            contact.intervalsLeft = 1 + OVERLAP;
+            if (!member.equals(self)) {
+                answering.add(!contact.waiting && !contact.failing);
+            }
+        }
+        contacts.values().removeIf(contact -> contact.intervalsLeft-- == 0);
+        contacts.forEach((member, contact) -> {
+            if (!contact.waiting) {
+                report(member, contact, failed);
+            }
+        });
+        return answering.isEmpty() || answering.stream().limit(COLLECTORS).anyMatch(answers -> answers);
+    }
+
+    private void report(String member, Contact contact, List<Integer> failed) {
+        long asked = group.ticker().read();
+        Report report = contact.view.report(asked, publisher.position(), failed);
+        CompletableFuture<Summary> answer = member.equals(group.cluster().self().name())
+                ? CompletableFuture.completedFuture(own.onReport(member, report))
+                : group.cluster().request(member, type, report.encode()).thenApply(Summary::decode);
+        contact.waiting = true;
+        var unused = answer.whenComplete((summary, failure) -> onAnswer(member, contact, report, asked, summary));
+    }
+
+    private synchronized void onAnswer(
+            String member, Contact contact, Report report, long asked, @Nullable Summary summary) {
+        contact.waiting = false;
+        contact.failing = summary == null;
+        if (summary == null) {
+            return;
+        }
+        freshness.confirm(contact.view.onSummary(summary, asked, group.ticker().read()), summary.accusers());
+        if (report.epoch() == 0 && summary.epoch() != 0) {
+            // The first answer has only told the collector's time.
+            report(member, contact, report.failed());
+        }
+    }
+}
