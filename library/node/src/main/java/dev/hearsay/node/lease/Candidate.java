@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets and renews this member's leases: the proposer of PaxosLease. A round that a majority agrees to gives the lease
@@ -32,6 +33,9 @@ import java.util.stream.Collectors;
  * WAITING -- its pause ends, or a voter is freed -&gt; ASKING, as a new attempt
  * HOLDING -- either clock passes the end ---------&gt; LAPSING: lost for good, and released at the monotonic end
  * </pre>
+ *
+ * <p>Distant voters each go to a candidate near them, however often all retry. So after a collision, a candidate asks the
+ * first reachable voter alone, the <em>arbiter</em>, and the others only once it has that vote.
  */
 final class Candidate {
     /** How often a holder renews, and how long an attempt waits for a majority. */
@@ -63,7 +67,11 @@ final class Candidate {
     private final Map<String, Heard> heard = new LinkedHashMap<>();
 
     /** A voter's last answer, to whichever attempt. */
-    private record Heard(long at, long roundTrip, Tokens tokens) {}
+    private record Heard(long at, long roundTrip, Tokens tokens, Verdict verdict) {
+        boolean votes() {
+            return verdict != Verdict.STARTING && verdict != Verdict.DISAGREES && verdict != Verdict.FULL;
+        }
+    }
 
     private record Round(Time sent, Map<String, Vote> votes) {
         long count(Verdict verdict) {
@@ -92,6 +100,12 @@ final class Candidate {
         boolean hurried;
         Time until;
 
+        /** Until when attempts begin at the arbiter. Its vote may be a dead candidate's, so that ends after a round. */
+        long arbitratedUntil;
+
+        /** The only voter that this attempt has asked; null once it has asked all. */
+        @Nullable String arbiter;
+
         Request(long id, String name, long term, boolean waits, Time now) {
             this.id = id;
             this.name = name;
@@ -99,6 +113,7 @@ final class Candidate {
             this.waits = waits;
             this.began = now.nanos();
             this.until = now;
+            this.arbitratedUntil = now.nanos();
         }
     }
 
@@ -140,7 +155,7 @@ final class Candidate {
         if (!voters.names().contains(from)) {
             return;
         }
-        heard.put(from, new Heard(now.nanos(), now.nanos() - vote.sent(), vote.tokens()));
+        heard.put(from, new Heard(now.nanos(), now.nanos() - vote.sent(), vote.tokens(), vote.verdict()));
         Request request = attempts.get(vote.attempt());
         if (request == null || lapses(request, now, out)) {
             return;
@@ -148,9 +163,34 @@ final class Candidate {
         for (Round round : request.rounds) {
             if (round.sent.nanos() == vote.sent()) {
                 round.votes.putIfAbsent(from, vote);
-                count(request, round, now, out);
+                if (request.arbiter == null) {
+                    count(request, round, now, out);
+                } else {
+                    onArbiter(request, round, now, out);
+                }
                 return;
             }
+        }
+    }
+
+    /** The arbiter has answered, or has had its time. */
+    private void onArbiter(Request request, Round round, Time now, LeaseOutbox out) {
+        if (round.count(Verdict.AGREED) > 0) {
+            voters.names().stream()
+                    .filter(voter -> !voter.equals(request.arbiter))
+                    .forEach(voter -> out.send(voter, proposal(request, round.sent)));
+            request.arbiter = null;
+            wake(request, now.nanos() + ROUND, out);
+            return;
+        }
+        endAttempt(request, out);
+        request.phase = Phase.WAITING;
+        if (round.count(Verdict.CONTENDED) + round.count(Verdict.BAD_TOKEN) > 0) {
+            backOff(request, now, out);
+        } else {
+            // One voter cannot tell whether the lease is held.
+            request.arbitratedUntil = now.nanos();
+            ask(request, now, out);
         }
     }
 
@@ -203,6 +243,8 @@ final class Candidate {
         }
         if (request.phase == Phase.WAITING) {
             ask(request, now, out);
+        } else if (request.arbiter != null) {
+            onArbiter(request, request.rounds.getLast(), now, out);
         } else if (request.phase == Phase.ASKING) {
             retry(request, now, out);
         } else if (request.phase == Phase.LAPSING) {
@@ -258,6 +300,18 @@ final class Candidate {
         request.freed = false;
         request.attempt = random.nextLong();
         attempts.put(request.attempt, request);
+        boolean arbitrated =
+                request.arbitratedUntil - now.nanos() > 0 && voters.majority() > 1 && request.token != Tokens.PROBE;
+        for (String voter : voters.names()) {
+            Heard last = heard.get(voter);
+            if (arbitrated && last != null && last.votes() && now.nanos() - last.at <= STALE) {
+                request.arbiter = voter;
+                request.rounds.add(new Round(now, new LinkedHashMap<>()));
+                out.send(voter, proposal(request, now));
+                wake(request, now.nanos() + Math.min(ROUND, MIN_PAUSE + 2 * last.roundTrip), out);
+                return;
+            }
+        }
         propose(request, now, out);
         wake(request, now.nanos() + ROUND, out);
     }
@@ -269,17 +323,13 @@ final class Candidate {
 
     private void propose(Request request, Time now, LeaseOutbox out) {
         request.rounds.add(new Round(now, new LinkedHashMap<>()));
+        toAll(proposal(request, now), out);
+    }
+
+    private Propose proposal(Request request, Time sent) {
         boolean renews = request.phase == Phase.HOLDING;
-        toAll(
-                new Propose(
-                        renews,
-                        voters.digest(),
-                        request.name,
-                        request.attempt,
-                        request.token,
-                        now.nanos(),
-                        request.term),
-                out);
+        return new Propose(
+                renews, voters.digest(), request.name, request.attempt, request.token, sent.nanos(), request.term);
     }
 
     /** Ends an attempt that has failed, and decides when the next one begins. */
@@ -297,6 +347,9 @@ final class Candidate {
         endAttempt(request, out);
         request.phase = Phase.WAITING;
         request.hurried = hurries && !blocked;
+        if (round.count(Verdict.CONTENDED) > 0 || (round.count(Verdict.HELD) > 0 && round.count(Verdict.AGREED) > 0)) {
+            request.arbitratedUntil = now.nanos() + ROUND;
+        }
         if (!request.waits && blocked && round.count(Verdict.HELD) > 0) {
             requests.remove(request.id);
             out.taken(request.id);
@@ -315,9 +368,13 @@ final class Candidate {
             // During a pause, contenders would raise the floors that this attempt has just learned.
             ask(request, now, out);
         } else {
-            wake(request, now.nanos() + random.delayBelow(request.pause), out);
-            request.pause = Math.min(MAX_PAUSE, 2 * request.pause);
+            backOff(request, now, out);
         }
+    }
+
+    private void backOff(Request request, Time now, LeaseOutbox out) {
+        wake(request, now.nanos() + random.delayBelow(request.pause), out);
+        request.pause = Math.min(MAX_PAUSE, 2 * request.pause);
     }
 
     private String describe(Round round, long token, Time now) {
@@ -343,6 +400,7 @@ final class Candidate {
 
     private void endAttempt(Request request, LeaseOutbox out) {
         request.rounds.clear();
+        request.arbiter = null;
         if (attempts.remove(request.attempt, request)) {
             toAll(new Release(request.name, request.attempt), out);
         }
