@@ -298,6 +298,27 @@ final class BroadcastTree {
         }
     }
 
+    /** Reminds a member that is not known to have caught up. A prune makes it answer with its position. */
+    void remindIfBehind(String member) {
+        if (concerns(member) && !edge(member).caughtUp()) {
+            Edge edge = edge(member);
+            if (!parent.is(edge)) {
+                edge.prune();
+            }
+            edge.announce();
+        }
+    }
+
+    /** The member has a new subscription, and may have forgotten the stream. */
+    void onResubscribed(String member) {
+        if (edges.containsKey(member)) {
+            edge(member).onResubscribed();
+        }
+        if (topic.neighbors().contains(member)) {
+            remind(member);
+        }
+    }
+
     /** Forgets all about a member. If it is still a neighbor, the edge starts anew. */
     void reset(String member) {
         reset(member, false);

@@ -9,7 +9,7 @@ final class Edge {
     /** A longer message is announced first, so that the child does not take its transfer for silence. */
     private static final int LONG_MESSAGE_BYTES = 8 << 10;
 
-    /** How long an offer stands without a further frame. Neighbors repeat theirs every 30 s. */
+    /** How long an offer stands without a further frame. Neighbors repeat theirs every 30 s while this node lags. */
     private static final long OFFER_NANOS = 40_000_000_000L;
 
     /** How long it stands after a graft: the time in which a dead connection is noticed. */
@@ -32,6 +32,9 @@ final class Edge {
 
     /** Whether what the member holds is known only from before a link was lost. */
     private boolean recalled;
+
+    /** Whether the member has sent a frame since its subscription last changed. */
+    private boolean heard;
 
     /** The member's clock minus ours, too low by one transit. A subscription thus never seems younger than it is. */
     private @Nullable Long clockOffset;
@@ -81,6 +84,15 @@ final class Edge {
         return Math.max(0, theirFirst - Math.max(1, log.next()));
     }
 
+    /** Returns whether the member is known to have got as far as this node. */
+    boolean caughtUp() {
+        return heard && theirNext >= log.next();
+    }
+
+    void onResubscribed() {
+        heard = false;
+    }
+
     boolean recalled() {
         return recalled;
     }
@@ -95,6 +107,7 @@ final class Edge {
     }
 
     void onHead(TopicHead head) {
+        heard = true;
         recalled = false;
         staleAt = context.now() + OFFER_NANOS;
         theirFirst = head.first();

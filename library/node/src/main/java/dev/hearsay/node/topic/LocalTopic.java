@@ -262,8 +262,8 @@ final class LocalTopic {
                                 && subscription == null
                                 && !member.equals(tree.id().publisher()))) {
                     tree.reset(member);
-                } else if (changed && neighbors().contains(member)) {
-                    tree.remind(member);
+                } else if (changed) {
+                    tree.onResubscribed(member);
                 }
             }
         }
@@ -278,14 +278,16 @@ final class LocalTopic {
         }
     }
 
-    /** Drops old messages, and repeats the announcements. */
+    /** Drops old messages, and repeats unconfirmed announcements. One stream repeats all, which keeps the links open. */
     void sweep() {
+        boolean first = true;
         for (BroadcastTree tree : trees()) {
             if (ended(tree) && tree.quietNanos() > ENDED_HISTORY_NANOS) {
                 tree.retire();
             } else {
                 tree.log().expire(context.now() - REPAIR_NANOS);
-                neighbors().forEach(tree::remind);
+                neighbors().forEach(first ? tree::remind : tree::remindIfBehind);
+                first = false;
             }
         }
     }
