@@ -347,6 +347,7 @@ public final class SharedState {
     private void onNews(Address from, StateFrame.News news, long now, Outbox out) {
         table.prefetch(news.entries());
         for (StateFrame.Pushed pushed : news.entries()) {
+            requested.onPacket(pushed.entry().hash(), from, now);
             receive(pushed.entry(), pushed.hops(), now, out);
         }
         spreading.onAnnounced(from, Hashes.of(news.announced()), false, now, out);

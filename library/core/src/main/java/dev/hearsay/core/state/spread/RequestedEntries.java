@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestedEntries {
     static final int MAX_AWAITED = 4096;
 
-    /** How many rounds the node waits for an entry before it asks again. A guess. */
+    /** How many rounds the node waits at least for an entry before it asks again. A guess. */
     private static final int ROUNDS = 3;
 
     /**
@@ -81,7 +81,7 @@ public final class RequestedEntries {
         }
     }
 
-    /** How long to wait before asking again, in nanoseconds. */
+    /** The shortest wait before asking again, in nanoseconds. */
     private final long patience;
 
     /**
@@ -93,6 +93,7 @@ public final class RequestedEntries {
     /** Limits the requests that fall back to a stream because no packet brought the entry. */
     private final TokenBucket fallbacks = new TokenBucket(MAX_OVER_STREAMS);
 
+    private final AnswerTime answerTime = new AnswerTime();
     private final Sending sending;
     private final Counters counters;
     private final Map<Long, Awaited> byHash = new LinkedHashMap<>();
@@ -116,7 +117,10 @@ public final class RequestedEntries {
     boolean add(long hash, Address from, boolean large, long now) {
         Awaited known = byHash.get(hash);
         if (known == null && byHash.size() < MAX_AWAITED && (!large || openStreams.size() < MAX_STREAMS)) {
-            byHash.put(hash, new Awaited(from, large, now, patience));
+            byHash.put(hash, new Awaited(from, large, now, Math.max(patience, answerTime.timeoutNanos())));
+            if (!large) {
+                answerTime.onRequest(hash, from, now);
+            }
             return true;
         }
         if (known != null && known.others.size() < MAX_OTHERS) {
@@ -134,6 +138,11 @@ public final class RequestedEntries {
     /** Notes that a stream was answered or has failed. */
     public void onEnded(long stream) {
         openStreams.remove(stream);
+    }
+
+    /** Notes that a packet has brought an entry, which may show the round trip. */
+    public void onPacket(long hash, Address from, long now) {
+        answerTime.onPacket(hash, from, now);
     }
 
     /** Stops waiting for an entry. */

@@ -54,6 +54,19 @@ class RequestedEntriesTest {
     }
 
     @Test
+    void the_wait_follows_the_measured_round_trip() {
+        announce(0, 1, FIRST, 0);
+        requested.onPacket(0, FIRST, 150 * MILLI);
+        requested.remove(0);
+        announce(1, 1, FIRST, 200 * MILLI);
+        announce(1, 1, SECOND, 200 * MILLI);
+        requested.askAgain(355 * MILLI, out);
+        assertEquals(List.of(), packets);
+        requested.askAgain(400 * MILLI, out);
+        assertEquals(List.of(SECOND), packets);
+    }
+
+    @Test
     void the_wait_grows_with_the_number_of_missing_entries() {
         announce(0, 100, FIRST, 0);
         announce(0, 100, SECOND, 0);
