@@ -1,0 +1,72 @@
+package dev.hearsay.bench.fleet;
+
+import dev.hearsay.api.Cluster;
+import dev.hearsay.api.Codec;
+import dev.hearsay.api.lease.Leases;
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.api.service.Service;
+import dev.hearsay.cache.ClusterCaches;
+import dev.hearsay.sim.cluster.SimulatedClusters;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** What every member of a fleet does. The rate of work is the whole fleet's, and the same at every size. */
+enum Use {
+    BARE(1000),
+    SERVICE(300),
+    WRITES(300),
+    EVENTS(300),
+    CACHE(300),
+    TOPIC(100),
+    PARTITIONS(100),
+    LEASE(1000);
+
+    private static final byte[] PAYLOAD = new byte[100];
+
+    /** The largest default size that one JVM simulates in a few minutes. */
+    final int affordable;
+
+    Use(int affordable) {
+        this.affordable = affordable;
+    }
+
+    String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Starts the application on a member. */
+    void start(SimulatedClusters sim, int node) {
+        Cluster cluster = sim.cluster(node);
+        var unused = switch (this) {
+            case BARE, WRITES, EVENTS -> cluster;
+            case SERVICE -> cluster.services().register(Service.of("web", 8080));
+            case CACHE ->
+                ClusterCaches.builder(cluster)
+                        .scheduler(sim.scheduler(node), () -> sim.nanoTime(node))
+                        .random(() -> node)
+                        .start();
+            case TOPIC -> {
+                cluster.topic("news").subscribe(message -> {});
+                yield sim.scheduler(node)
+                        .schedule(
+                                () -> {
+                                    var unusedResult = cluster.topic("news").publish(PAYLOAD);
+                                },
+                                4,
+                                TimeUnit.SECONDS);
+            }
+            case PARTITIONS ->
+                Partitions.of(cluster).onRelease(partition -> PAYLOAD).build();
+            case LEASE -> Leases.of(cluster).hold("job");
+        };
+    }
+
+    /** Does one piece of the fleet's work, if there is any. */
+    void work(Cluster cluster, int key) {
+        if (this == WRITES) {
+            var unused = cluster.state().map("map", Codec.BYTES).put("key-" + key, PAYLOAD);
+        } else if (this == EVENTS) {
+            var unused = cluster.event("event", PAYLOAD);
+        }
+    }
+}
