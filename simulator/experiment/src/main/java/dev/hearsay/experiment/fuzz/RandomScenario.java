@@ -79,6 +79,9 @@ public final class RandomScenario {
         if (first == types.size()) {
             return text(number, most);
         }
+        if (RandomFleet.isDrawn(number, most)) {
+            return RandomFleet.text(number, most, types.get(first));
+        }
         WorkloadType second = dice.chance(10) ? dice.pick(types) : types.get(first);
         return RandomDeployment.text(
                 number, most, Stream.of(types.get(first), second).distinct().toList());
