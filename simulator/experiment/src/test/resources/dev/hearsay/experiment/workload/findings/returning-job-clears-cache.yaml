@@ -1,5 +1,4 @@
-# a calm cache has lost a row that nobody changed
-# needs: job
+# A short job keeps returning under one name, and calm caches keep their rows.
 name: returning-job-clears-cache
 seed: 38987755
 duration: 1409s
