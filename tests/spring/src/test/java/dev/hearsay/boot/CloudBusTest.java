@@ -6,6 +6,7 @@ import static dev.hearsay.boot.Fixtures.port;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.Topic;
@@ -36,7 +37,8 @@ import org.springframework.web.client.RestClient;
             "hearsay.bus.enabled=true",
             "spring.application.name=orders",
             "spring.cloud.bus.id=${spring.application.name}:${hearsay.name}",
-            "management.endpoints.web.exposure.include=busrefresh,busenv"
+            "management.endpoints.web.exposure.include=busrefresh,busenv,busshutdown",
+            "management.endpoint.busshutdown.access=unrestricted"
         })
 class CloudBusTest {
     private static List<ApplicationContext> all;
@@ -124,6 +126,15 @@ class CloudBusTest {
         eventually(() -> assertThat(all)
                 .map(each -> each.getEnvironment().getProperty("colour"))
                 .containsOnly("green"));
+    }
+
+    @Test
+    void busshutdown_ends_its_destination(Applications applications) {
+        Cluster batch =
+                node(applications.start("spring.main.web-application-type=none", "spring.application.name=batch"));
+        post("busshutdown/batch", Map.of());
+        assertThat(batch.closed()).succeedsWithin(Fixtures.PATIENCE);
+        assertHeard("end", "end", "end");
     }
 
     @Test

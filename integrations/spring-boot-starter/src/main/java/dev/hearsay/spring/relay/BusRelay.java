@@ -7,12 +7,13 @@ import dev.hearsay.spring.HearsayCodecs;
 import dev.hearsay.spring.HearsayListener;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeansException;
 import org.springframework.cloud.bus.BusBridge;
 import org.springframework.cloud.bus.BusConsumer;
 import org.springframework.cloud.bus.event.RefreshRemoteApplicationEvent;
 import org.springframework.cloud.bus.event.RemoteApplicationEvent;
 import org.springframework.cloud.bus.event.UnknownRemoteApplicationEvent;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.messaging.converter.MessageConverter;
 import org.springframework.messaging.support.MessageBuilder;
 
@@ -23,9 +24,10 @@ class BusRelay implements BusBridge {
 
     private final TopicSender<RemoteApplicationEvent> sender;
     private final MessageConverter converter;
-    private final ApplicationContext context;
+    private final ConfigurableApplicationContext context;
 
-    BusRelay(Cluster cluster, HearsayCodecs codecs, MessageConverter converter, ApplicationContext context) {
+    BusRelay(
+            Cluster cluster, HearsayCodecs codecs, MessageConverter converter, ConfigurableApplicationContext context) {
         String topic = context.getEnvironment().resolveRequiredPlaceholders(TOPIC);
         this.sender = new TopicSender<>(cluster.topic(topic, codecs.of(RemoteApplicationEvent.class)));
         this.converter = converter;
@@ -46,9 +48,20 @@ class BusRelay implements BusBridge {
                     "Skipped a bus event of '{}': @RemoteApplicationEventScan has not registered its type here",
                     message.publisher());
         } else if (event instanceof RemoteApplicationEvent known) {
-            context.getBean(BusConsumer.class).accept(known);
+            consume(known);
         } else {
             log.warn("Cannot read a bus event of '{}'", message.publisher());
+        }
+    }
+
+    private void consume(RemoteApplicationEvent event) {
+        try {
+            context.getBean(BusConsumer.class).accept(event);
+        } catch (BeansException e) {
+            // After busshutdown, the consumer looks for beans in the closed context to send its acknowledgement.
+            if (!context.isClosed()) {
+                throw e;
+            }
         }
     }
 

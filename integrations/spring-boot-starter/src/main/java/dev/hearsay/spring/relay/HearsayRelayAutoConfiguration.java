@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import org.springframework.context.annotation.ConditionContext;
@@ -62,7 +63,7 @@ public final class HearsayRelayAutoConfiguration {
                 Cluster cluster,
                 HearsayCodecs codecs,
                 @Qualifier("busJsonConverter") MessageConverter converter,
-                ApplicationContext context) {
+                ConfigurableApplicationContext context) {
             return new BusRelay(cluster, codecs, converter, context);
         }
     }
