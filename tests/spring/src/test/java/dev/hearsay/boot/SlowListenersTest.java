@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Codec;
+import dev.hearsay.api.MemberEvent;
 import dev.hearsay.api.StateChange;
 import dev.hearsay.api.topic.Gap;
 import dev.hearsay.api.topic.TopicMessage;
@@ -55,6 +56,33 @@ class SlowListenersTest {
             Mirror mirror = context.getBean(Mirror.class);
             mirror.stalled.countDown();
             eventually(() -> assertThat(mirror.keys.size()).isEqualTo(MANY));
+        });
+    }
+
+    static class Roster {
+        final CountDownLatch stalled = new CountDownLatch(1);
+        final AtomicLong missed = new AtomicLong();
+
+        @HearsayListener
+        void change(MemberEvent event) throws InterruptedException {
+            stalled.await();
+        }
+
+        @HearsayListener
+        void miss(Gap gap) {
+            missed.addAndGet(gap.count());
+        }
+    }
+
+    @Test
+    void a_slow_listener_of_members_is_told_of_its_gap() {
+        runner().withBean(Roster.class).run(context -> {
+            Cluster cluster = node(context);
+            IntStream.range(0, MANY).forEach(i -> cluster.tag("count", String.valueOf(i)));
+            cluster.removeTag("count").join();
+            Roster roster = context.getBean(Roster.class);
+            roster.stalled.countDown();
+            eventually(() -> assertThat(roster.missed).hasPositiveValue());
         });
     }
 
