@@ -24,7 +24,7 @@ public enum Promise {
     MESSAGES_IN_ORDER(Kind.SAFETY, "messages are handled in order"),
     CALL_ENDS(Kind.PROGRESS, "a request ends within its timeout"),
     CALL_SUCCEEDS(Kind.PROGRESS, "a call succeeds"),
-    LEAVE_FINISHES_CALLS(Kind.SAFETY, "a leave finishes the calls that it has accepted"),
+    LEAVE_FINISHES_CALLS(Kind.SAFETY, "a leave finishes the accepted calls"),
     TOPIC_IN_ORDER(Kind.SAFETY, "a topic delivers once and in order"),
     GAP_HAS_CAUSE(Kind.SAFETY, "a gap has a cause"),
     TOPIC_DELIVERS(Kind.PROGRESS, "a topic's message arrives within 30 s"),

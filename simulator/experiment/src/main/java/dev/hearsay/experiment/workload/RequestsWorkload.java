@@ -93,6 +93,9 @@ public final class RequestsWorkload implements WorkloadType {
         /** Whether both knew each other when it began. */
         final boolean acquainted;
 
+        /** Whether the receiver was stopping when it began. It may be refused, and falls under the promise of a leave. */
+        final boolean toLeaver;
+
         boolean handled;
 
         @Nullable Instance handledBy;
@@ -106,6 +109,7 @@ public final class RequestsWorkload implements WorkloadType {
             this.bytes = bytes;
             this.handlerMillis = handlerMillis;
             this.began = began;
+            this.toLeaver = pair.to.phase() == Instance.Phase.STOPPING;
             this.acquainted =
                     pair.to.isUp() && Conditions.knows(pair.from, pair.to) && Conditions.knows(pair.to, pair.from);
         }
@@ -177,9 +181,21 @@ public final class RequestsWorkload implements WorkloadType {
 
         @Override
         public CompletionStage<?> stopping(Instance leaver) {
-            Runnable callIt = () -> stage.atAnyActive(from -> call(new Pair(from, leaver), false));
+            Runnable callIt = () -> {
+                List<Instance> callers =
+                        stage.active().stream().filter(Instance::isStaying).toList();
+                if (!callers.isEmpty()) {
+                    call(
+                            new Pair(stage.dice().pick(callers), leaver),
+                            false,
+                            stage.dice().between(500, 3000));
+                }
+            };
             stage.untilEnd(leaver, callIt);
-            return CompletableFuture.completedFuture(null);
+            // The first calls arrive before the leave begins.
+            CompletableFuture<Void> arrived = new CompletableFuture<>();
+            var unused = leaver.scheduler().schedule(() -> arrived.complete(null), 200, TimeUnit.MILLISECONDS);
+            return arrived;
         }
 
         @Override
@@ -203,9 +219,13 @@ public final class RequestsWorkload implements WorkloadType {
         }
 
         private void call(Pair pair, boolean message) {
+            Dice dice = stage.dice();
+            call(pair, message, message || dice.chance(90) ? 0 : dice.between(1, SLOWEST_HANDLER_MILLIS));
+        }
+
+        private void call(Pair pair, boolean message, int handlerMillis) {
             Instance from = pair.from;
             Dice dice = stage.dice();
-            int handlerMillis = message || dice.chance(90) ? 0 : dice.between(1, SLOWEST_HANDLER_MILLIS);
             int bytes = dice.chance(90) ? Integer.BYTES : dice.between(Integer.BYTES, maxBytes);
             Call call = new Call(calls.size(), pair, bytes, handlerMillis, stage.now());
             calls.add(call);
@@ -273,7 +293,8 @@ public final class RequestsWorkload implements WorkloadType {
                     && !(failure instanceof RequestException)
                     && from.phase() == Instance.Phase.RUNNING) {
                 report(from, "a call fails with an undocumented exception\n" + failure, call);
-            } else if (stage.owes(
+            } else if (!call.toLeaver
+                    && stage.owes(
                             Promise.CALL_SUCCEEDS, excuse(call, failure, probed).or(stalled))
                     && failure != null
                     && !(call.outlastsTimeout() && failure instanceof RequestTimeoutException)) {
