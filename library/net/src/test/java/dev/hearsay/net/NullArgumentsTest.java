@@ -11,6 +11,7 @@ import dev.hearsay.api.Cluster;
 import dev.hearsay.api.ClusterMember;
 import dev.hearsay.api.Codec;
 import dev.hearsay.api.Delegate;
+import dev.hearsay.api.GracefulLeave;
 import dev.hearsay.api.IncomingQuery;
 import dev.hearsay.api.KeyringStore;
 import dev.hearsay.api.Keys;
@@ -140,6 +141,7 @@ class NullArgumentsTest {
         samples.put(RequestHandler.class, (RequestHandler<?, ?>) request -> null);
         samples.put(Seeds.class, Seeds.of());
         samples.put(Lifecycle.class, Lifecycle.of(cluster));
+        samples.put(GracefulLeave.class, GracefulLeave.of(cluster));
         samples.put(Pool.class, Pool.of(cluster));
         samples.put(QueryRequest.class, QueryRequest.named("q"));
         samples.put(QueryListener.class, QueryListener.SILENT);

@@ -161,7 +161,7 @@ final class Departure implements GracefulLeave, Feature {
 
     @Override
     public void budget(Duration time) {
-        budget = new LeaveBudget(0, LeaveBudget.toNanos("budget", time));
+        budget = new LeaveBudget(0, LeaveBudget.toNanos("time", time));
     }
 
     @Override
