@@ -86,8 +86,8 @@ class PackagesIT {
             snapshot_path: /var/lib/hearsay/snapshot
             rejoin_after_leave: true
             state_file: /var/lib/hearsay/state
-            leave_on_terminate: true
-            leave_budget: 80s\
+            leave_budget: 80s
+            leave_on_terminate: true\
             """, inForce);
     }
 
