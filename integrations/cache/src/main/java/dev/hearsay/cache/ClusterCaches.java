@@ -53,6 +53,7 @@ public final class ClusterCaches implements AutoCloseable {
     private final ScheduledExecutorService scheduler;
     private final Freshness freshness;
     private final Publisher publisher;
+    private final HeartbeatBudget budget;
 
     /** Null on a wrapper of a cluster that lacks what it needs. The instance then works like one before 0.5. */
     private volatile @Nullable Reporter reporter;
@@ -68,6 +69,7 @@ public final class ClusterCaches implements AutoCloseable {
         specs = new LinkedHashMap<>(builder.specs);
         digest = new KeyDigest(builder.identities);
         scheduler = builder.scheduler == null ? ownScheduler() : builder.scheduler;
+        budget = new HeartbeatBudget(group);
         freshness = new Freshness(group, local);
         publisher = new Publisher(group, scheduler, builder.random.nextLong());
     }
@@ -137,7 +139,13 @@ public final class ClusterCaches implements AutoCloseable {
             return;
         }
         boolean stranded = publisher.active() && !current.tick(hashes);
-        publisher.tick(stranded ? Mode.STRANDED : freshness.heartbeatsNeeded() ? Mode.ASSISTING : Mode.QUIET, hashes);
+        boolean legacy = freshness.count(Mode.LEGACY) > 0;
+        int strandedPeers = freshness.count(Mode.STRANDED);
+        Mode mode = stranded ? Mode.STRANDED : legacy || strandedPeers > 0 ? Mode.ASSISTING : Mode.QUIET;
+        int senders = 1 + (stranded ? strandedPeers : freshness.count(Mode.values()));
+        if (legacy || budget.allows(mode.periodic(), senders) || !mode.periodic()) {
+            publisher.tick(mode, hashes);
+        }
         freshness.checkGone(failed);
     }
 

@@ -75,10 +75,16 @@ final class Freshness {
                 .toList();
     }
 
-    /** Returns whether a peer needs a heartbeat in each interval. */
-    synchronized boolean heartbeatsNeeded() {
+    /** Returns how many peers take part in one of these modes. */
+    synchronized int count(Mode... modes) {
         long now = group.ticker().read();
-        return peers.values().stream().anyMatch(peer -> peer.needsHeartbeats(now));
+        int count = 0;
+        for (Peer peer : peers.values()) {
+            for (Mode mode : modes) {
+                count += peer.isIn(mode, now) ? 1 : 0;
+            }
+        }
+        return count;
     }
 
     /** Takes a collector's answer. */

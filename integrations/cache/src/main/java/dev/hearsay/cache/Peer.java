@@ -43,9 +43,9 @@ final class Peer {
         return last == null ? Mode.LEGACY : last.mode();
     }
 
-    boolean needsHeartbeats(long now) {
-        return awaited
-                && (mode() == Mode.LEGACY || (mode() == Mode.STRANDED && silentNanos(now) < group.stalenessNanos()));
+    /** Returns whether it takes part in that mode. A stranded peer that falls silent no longer does. */
+    boolean isIn(Mode wanted, long now) {
+        return awaited && mode() == wanted && (wanted != Mode.STRANDED || silentNanos(now) < group.stalenessNanos());
     }
 
     /** Returns whether the peer's silence may hide invalidations. */

@@ -26,10 +26,7 @@ class CollectorsTest {
     private final Instances app = new Instances(6, 1);
     private final SimulatedClusters sim = app.sim;
     private final Group group = new Group(null, "default", 0, 0, () -> 0);
-    private final List<Integer> ranked = IntStream.range(0, 6)
-            .boxed()
-            .sorted(Comparator.comparingLong(node -> group.rank("n" + node)))
-            .toList();
+    private final List<Integer> ranked = rank(6);
     private final int writer = ranked.get(4);
     private final int reader = ranked.get(5);
 
@@ -45,6 +42,20 @@ class CollectorsTest {
     void dropped_connections_cost_none(int rank) {
         sim.dropConnections(ranked.get(rank));
         assertEquals(0, clears(20));
+    }
+
+    @Test
+    void an_instance_that_stays_stranded_costs_the_group_a_fixed_rate() {
+        Instances large = new Instances(20, 1);
+        List<Integer> order = rank(20);
+        large.sim
+                .cutLink(order.get(19), order.get(0))
+                .cutLink(order.get(19), order.get(1))
+                .run(ofSeconds(30));
+        List<StateChange> heartbeats = new ArrayList<>();
+        large.sim.cluster(0).state().watch(heartbeats::add);
+        assertTrue(large.keepsValues(0));
+        assertTrue(heartbeats.size() > 50 && heartbeats.size() < 120, heartbeats.size() + " in ten seconds");
     }
 
     @Test
@@ -115,6 +126,13 @@ class CollectorsTest {
                 HexFormat.of().formatHex(summary.encode()));
         assertEquals(report, Report.decode(report.encode()));
         assertEquals(summary, Summary.decode(summary.encode()));
+    }
+
+    private List<Integer> rank(int size) {
+        return IntStream.range(0, size)
+                .boxed()
+                .sorted(Comparator.comparingLong(node -> group.rank("n" + node)))
+                .toList();
     }
 
     private static String longs(long... values) {
