@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
+import dev.hearsay.api.State;
 import dev.hearsay.cache.LogLines;
 import dev.hearsay.sim.cluster.SimulatedClusters;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -230,10 +231,16 @@ class DropInTest {
     void a_bare_number_means_seconds_unless_earlier_releases_accepted_it(String value, long millis) {
         try (LogLines log = new LogLines()) {
             start(Map.of("hearsay.cache.max-staleness", value));
-            List<Object> heartbeats = new ArrayList<>();
-            sim.cluster(0).state().watch(heartbeats::add);
-            sim.run(ofMillis(millis));
-            assertEquals(5, heartbeats.size(), 1);
+            // An instance restores its heartbeat once in each interval.
+            State state = sim.cluster(0).state();
+            String key = "hearsay.cache/default";
+            int heartbeats = 0;
+            for (int step = 0; step < 50; step++) {
+                var unused = state.fact(key, new byte[1]);
+                sim.run(ofMillis(millis / 50));
+                heartbeats += state.snapshot().facts("n0").get(key).length > 1 ? 1 : 0;
+            }
+            assertEquals(5, heartbeats, 1);
             assertEquals(value.equals("500"), log.contains("Write 500ms or 500s"), log::toString);
         }
     }
