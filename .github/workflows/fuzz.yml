@@ -24,7 +24,7 @@ jobs:
       - name: Run scenarios from a new seed
         run: |
           status=0
-          ./hearsay sim fuzz -seed="$GITHUB_RUN_ID" -minutes=45 -keep-going -out=target/findings || status=$?
+          ./hearsay sim fuzz -seed="$GITHUB_RUN_ID" -minutes=45 -members=100 -keep-going -out=target/findings || status=$?
           [ "$status" -eq 2 ] || exit "$status"
           tests/fuzz/triage target/findings/finding-*[0-9].yaml
       - uses: actions/upload-artifact@v5
