@@ -140,7 +140,7 @@ class Pod(threading.Thread):
 
     def volume(self, name: str) -> Path:
         folder: Path = self.folder / name
-        files = {}
+        files, mode = {}, 0o2775
         match next(volume for volume in self.spec["volumes"] if volume["name"] == name):
             case {"persistentVolumeClaim": {"claimName": claim}}:
                 folder = self.folder.with_name(
@@ -150,13 +150,15 @@ class Pod(threading.Thread):
                 files = self.secret(secret)
             case {"configMap": {"name": config}}:
                 files = self.api.ask(f"{self.space}/configmaps/{config}")["data"]
+            case {"emptyDir": _}:
+                mode = 0o2777
         folder.mkdir(parents=True, exist_ok=True)
         for file, text in files.items():
             (folder / "..data").mkdir(exist_ok=True)
             (folder / "..data" / file).write_text(text)
             (folder / file).symlink_to("..data/" + file)
         os.chown(folder, 0, self.spec["securityContext"].get("fsGroup", 0))
-        folder.chmod(0o2775)
+        folder.chmod(mode)
         return folder
 
     def command(self) -> list[str]:
