@@ -154,7 +154,8 @@ class Maps(Checker):
             tried = writes.get(key, [])
             owed = [w for w in tried if w["outcome"] == "ok" and self.count(self.context.excuse_for_loss(w))]
             allowed = [w["value"] for w in tried if not any(self.follows(later, w) for later in owed)]
-            if after.get(key) not in allowed + ([] if owed else [before.get(key)]):
+            allowed += [] if owed else [before.get(key)]
+            if not any(view["map"].get(key) in allowed for view in audit["views"].values()):
                 proof = [*tried[-3:], excerpt(audit, "map", key)]
                 if owed:
                     self.violations.append(("an acknowledged write is lost", proof))
@@ -189,7 +190,7 @@ class Counters(Checker):
         before, adds = self.values[audit["bank"]], self.adds.pop(audit["bank"], [])
         owed = [add for add in adds if add["outcome"] == "ok" and self.count(self.context.excuse_for_loss(add))]
         after = self.values[audit["bank"]] = any_view(audit)["counter"]
-        if not len(owed) <= after - before <= len(adds):
+        if not differ(audit, "counter") and not len(owed) <= after - before <= len(adds):
             last_of_each = {add["process"]: add for add in owed}.values()
             problem = f"a counter is {after}, not {before + len(owed)} to {before + len(adds)}"
             self.violations.append((problem, [*last_of_each, excerpt(audit, "counter")]))

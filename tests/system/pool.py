@@ -50,7 +50,10 @@ class Member:
         self.name, self.application, self.disk = name, application, disk
         self.host = Host()
         self.starts = 0
-        disk.mkdir()
+        disk.mkdir(0o700)
+
+    def is_serving(self) -> bool:
+        return self.starts > 0 and self.clients.ready.is_set() and not self.clients.gone.is_set()
 
 
 class Pool:
@@ -103,8 +106,8 @@ class Pool:
         }
         environment = {**os.environ, **JAVA_ENVIRONMENT, **{name: value for name, value in variables.items() if value}}
         command = self.application_command(revision) if member.application else self.agent_command(revision)
-        if revision.build == self.earlier and self.workload.audited:
-            # On a busy machine, release 0.4 stops waiting for a running pool, and is ready without the state.
+        if revision.secrets == self.secrets and any(other.is_serving() for other in self.members if other != member):
+            # On a busy machine, a seed can be silent for longer than the default wait.
             command.append("--hearsay.join-timeout=2m" if member.application else "-join-wait=2m")
         self.history.record(
             "start",
