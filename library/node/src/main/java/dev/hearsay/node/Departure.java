@@ -276,7 +276,7 @@ final class Departure implements GracefulLeave, Feature {
     private void runBeforeLeave(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             context.callbacks().failures().failed("beforeLeave", e);
         }
     }

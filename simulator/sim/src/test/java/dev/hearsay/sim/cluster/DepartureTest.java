@@ -5,6 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.api.Cluster;
@@ -18,6 +19,7 @@ import dev.hearsay.api.message.RequestType;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.node.NodeCluster;
+import dev.hearsay.sim.InvariantViolation;
 import dev.hearsay.sim.Network;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -206,6 +208,19 @@ class DepartureTest {
         assertEquals(64, Collections.frequency(states.values(), "cart"));
         assertEquals("n1", map(0).get("beforeLeave"));
         assertEquals("n1", map(0).get("released by n1"));
+    }
+
+    @Test
+    void errorInBeforeLeaveDoesNotStopTheLeave() {
+        leaver.beforeLeave(() -> {
+            throw new NoClassDefFoundError("Cart");
+        });
+        leaver.beforeLeave(() -> map(1).put("last", "v"));
+        CompletableFuture<Void> left = leaver.leave();
+        // The fixture throws what production logs.
+        assertThrows(InvariantViolation.class, () -> pool.await(left, MINUTE));
+        pool.await(left, MINUTE);
+        pool.await(() -> map(0).size() == 1, MINUTE);
     }
 
     @Test
