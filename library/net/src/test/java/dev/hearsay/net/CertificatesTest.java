@@ -147,6 +147,7 @@ class CertificatesTest {
                 "127.0.0.1/33",
                 "127.0.1",
                 "serial=0A1B",
+                "SHA2-256(stdin)= e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855",
                 "5F3A9C0D11223344",
                 "sha1 Fingerprint=AB:CD",
                 fingerprint.substring(0, 90))) {

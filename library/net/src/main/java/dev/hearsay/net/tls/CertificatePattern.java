@@ -77,7 +77,11 @@ sealed interface CertificatePattern {
         String hex = text.replaceFirst("(?i)^sha2?-?256( fingerprint|\\(.*\\))?\\s*[=:]", "")
                 .replaceAll("[: ]", "");
         if (hex.matches("\\p{XDigit}{64}")) {
-            return new Fingerprint(Bytes.adopt(HexFormat.of().parseHex(hex)));
+            Fingerprint fingerprint = new Fingerprint(Bytes.adopt(HexFormat.of().parseHex(hex)));
+            require(
+                    !fingerprint.isOf(new byte[0]),
+                    "this is the SHA-256 of empty input: check that the command before 'openssl sha256' can read its file");
+            return fingerprint;
         }
         String[] typed = text.split("\\s*:\\s*(?!//)", 2);
         return switch (typed.length == 2 ? typed[0].toUpperCase(Locale.ROOT) : "") {
