@@ -67,7 +67,7 @@ public record Token(
         return "'" + String.join("' or '", items) + "'";
     }
 
-    private boolean mayRead(String key) {
+    public boolean mayRead(String key) {
         return keys == null || keys.stream().anyMatch(key::startsWith);
     }
 

@@ -176,6 +176,22 @@ class ScopesTest {
     }
 
     @Test
+    void aPathWithExtraSlashesFindsOnlyTheKeyThatTheTokenMayRead() throws Exception {
+        Files.writeString(file, "admin admin admin$\na read keys=web/ a$\nb read keys=/web/ b$".replace("$", SUFFIX));
+        try (ConsulSite site = new ConsulSite("a", false, new HttpSecurity(file, null, false))) {
+            consul(site, "admin", "PUT", "kv/web/x", "plain");
+            assertEquals("plain", site.get("kv//web/x?raw&token=a" + SUFFIX).body());
+            assertEquals(404, consul(site, "b", "GET", "kv//web/x?raw", ""));
+            consul(site, "admin", "PUT", "kv//web/x", "slash");
+            for (int i = 0; i < 3; i++) {
+                assertEquals("slash", site.get("kv//web/x?raw&token=b" + SUFFIX).body());
+                assertEquals("plain", site.get("kv//web/x?raw&token=a" + SUFFIX).body());
+            }
+            assertEquals(403, consul(site, "a", "GET", "kv//db", ""));
+        }
+    }
+
+    @Test
     void commaInKeysSeparatesPrefixesAndAProfileShapeIsWarnedOf() throws IOException {
         assertEquals(List.of(), AccessFile.read(file).warnings());
         AccessFile read = AccessFile.read(Files.writeString(file, "a read keys=config/web,prod/ " + SUFFIX));

@@ -57,12 +57,12 @@ public final class KvRoutes {
             return new Lookup<>(KV, () -> find(request.name(), readable), tree -> pairs(request, tree));
         }
         String key = request.requiredName("key name");
-        request.token().requireKey(key);
-        request.token().requireKey(clean(key));
-        return new Lookup<>(
-                KV,
-                () -> find(key, name -> new KvTree.Copied(store.exactly(Bytes.of(name)))),
-                tree -> single(request, tree));
+        if (!request.token().mayRead(clean(key))) {
+            request.token().requireKey(key);
+        }
+        Function<String, KvTree> exact =
+                name -> new KvTree.Copied(request.token().mayRead(name) ? store.exactly(Bytes.of(name)) : List.of());
+        return new Lookup<>(KV, () -> find(key, exact), tree -> single(request, tree));
     }
 
     /** Consul redirects {@code /a//b} to {@code a/b}. Here a key can have such slashes, so the name as given comes first. */
