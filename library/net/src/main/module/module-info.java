@@ -24,6 +24,7 @@ module dev.hearsay {
     // For JdbcSeeds, and the exceptions of the jar's copy of MVStore.
     requires transitive java.sql;
     // For gRPC checks, if the application requires it.
+    requires static jdk.net;
     requires static io.netty.codec.http2;
     // The native transport, if the application has it.
     requires static io.netty.transport.classes.epoll;
