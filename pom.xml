@@ -82,16 +82,18 @@
     <!-- With =false on the command line, one build lists the warnings of all files instead of stopping at the first. -->
     <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
     <string.concat>inline</string.concat>
-    <!-- Compiler flags of test JVMs. Most tests end before the optimizing compiler pays off: modules that compute a lot set their own. -->
-    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <!-- Compiler flags of test JVMs. Most tests end before the optimizing compiler pays off. Modules that compute a lot choose one of the
+         last two, which the profile "full" sets. -->
+    <test.jit.quick>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit.quick>
+    <test.jit>${test.jit.quick}</test.jit>
+    <test.jit.optimizing>${test.jit.quick}</test.jit.optimizing>
+    <test.jit.simulations>${test.jit.quick}</test.jit.simulations>
     <test.jvm.flags>-Xmx1g -XX:+UseSerialGC -Djava.awt.headless=true ${test.jit} ${test.agent}</test.jvm.flags>
     <test.agent/>
-    <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. Simulations use every core, so they
-         run at a lower priority than the tests over real sockets beside them. -->
-    <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50 -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=5</test.jit.simulations>
-    <!-- Test classes that take over five seconds have this tag. -->
+    <!-- Test classes that take over three seconds have this tag. -->
     <excludedGroups>slow</excludedGroups>
-    <hearsay.seeds>80</hearsay.seeds>
+    <hearsay.seeds>10</hearsay.seeds>
+    <property.tries>100</property.tries>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -591,6 +593,7 @@
                    fails. A test that hangs is a failure, not a build that never ends. -->
               <configurationParameters>
                 jqwik.database =
+                jqwik.tries.default = ${property.tries}
                 jqwik.reporting.onlyfailures = true
                 junit.jupiter.execution.timeout.default = 5 m
                 junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
@@ -715,6 +718,11 @@
       <properties>
         <excludedGroups/>
         <hearsay.seeds>200</hearsay.seeds>
+        <property.tries>1000</property.tries>
+        <test.jit.optimizing>-XX:TieredStopAtLevel=4</test.jit.optimizing>
+        <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. Simulations use every core, so they
+             run at a lower priority than the tests over real sockets beside them. -->
+        <test.jit.simulations>-XX:InlineSmallCode=500 -XX:FreqInlineSize=50 -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=5</test.jit.simulations>
       </properties>
       <build>
         <plugins>

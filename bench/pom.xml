@@ -13,7 +13,7 @@
   <description>Measurements, run by bench/run: never tests.</description>
 
   <properties>
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <test.jit>${test.jit.optimizing}</test.jit>
     <jmh.version>1.37</jmh.version>
   </properties>
 

@@ -16,7 +16,7 @@
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
     <internal.packages>dev.hearsay.core.detector,dev.hearsay.core.dissemination,dev.hearsay.core.event,dev.hearsay.core.query,dev.hearsay.core.state.exchange,dev.hearsay.core.state.merge,dev.hearsay.core.state.spread,dev.hearsay.core.state.table,dev.hearsay.core.state.time,dev.hearsay.core.sync</internal.packages>
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <test.jit>${test.jit.optimizing}</test.jit>
   </properties>
 
   <build>

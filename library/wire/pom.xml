@@ -18,7 +18,7 @@
     <internal.packages>dev.hearsay.wire.compression,dev.hearsay.wire.message,dev.hearsay.wire.msgpack</internal.packages>
     <!-- Allocates less for the message of each malformed part, of which a packet may have hundreds. -->
     <string.concat>indyWithConstants</string.concat>
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <test.jit>${test.jit.optimizing}</test.jit>
   </properties>
 
   <dependencies>

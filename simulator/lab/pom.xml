@@ -15,7 +15,7 @@
 
   <properties>
     <teavm.version>0.15.0</teavm.version>
-    <test.jit>-XX:TieredStopAtLevel=4</test.jit>
+    <test.jit>${test.jit.optimizing}</test.jit>
   </properties>
 
   <dependencies>

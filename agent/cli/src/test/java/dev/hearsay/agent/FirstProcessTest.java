@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An agent in a container, which for this is a namespace of process ids: who collects what its event handlers leave behind. */
 @Timeout(120)
+@Tag("slow")
 class FirstProcessTest {
     private static final Duration BOUND = Duration.ofSeconds(30);
     private static final List<String> CONTAINER = List.of("unshare", "--pid", "--fork", "--kill-child");

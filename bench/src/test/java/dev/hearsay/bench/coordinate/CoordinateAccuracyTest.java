@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Holds coordinates against the errors that Serf publishes. Its figures are of one seed, ours the median of many. */
+@Tag("slow")
 class CoordinateAccuracyTest {
     private static final int SEEDS = 101;
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real launcher and the real agent pass the caller's environment on. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("slow")
 class EnvironmentIT {
     @Test
     void handlersAndChecksGetTheCallersVariablesAndLocale(@TempDir Path folder) throws Exception {

@@ -19,9 +19,11 @@ import org.apache.commons.compress.archivers.ArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the packages have in them, so that nothing goes missing. {@code deploy/packaging/check} installs and uses them. */
+@Tag("slow")
 class PackagesIT {
     private static final String PAGES = "share/man/man1/";
 

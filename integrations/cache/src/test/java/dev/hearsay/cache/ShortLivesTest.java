@@ -9,11 +9,13 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Jobs that join, invalidate and end. n0 stays and reads. n1 stays and has no caches. */
+@Tag("slow")
 class ShortLivesTest {
     private static final int JOBS = 40;
     private static final int KEYS = 20;

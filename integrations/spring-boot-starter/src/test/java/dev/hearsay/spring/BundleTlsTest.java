@@ -8,12 +8,14 @@ import dev.hearsay.net.Await;
 import dev.hearsay.net.TestCa;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.ssl.SslBundleRegistry;
 import org.springframework.boot.ssl.SslBundles;
 
+@Tag("slow")
 class BundleTlsTest {
     private static String[] bundle(String name, Path issued) {
         String prefix = "spring.ssl.bundle.pem." + name;

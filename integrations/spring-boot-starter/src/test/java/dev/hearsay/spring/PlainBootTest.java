@@ -10,12 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /** The other tests have all optional libraries. This one loads the starter with Boot alone. */
+@Tag("slow")
 class PlainBootTest {
     private static final Pattern OPTIONAL =
             Pattern.compile("spring-(cloud|web|messaging|boot-actuator|boot-health)|micrometer-core|reactor-");

@@ -7,10 +7,12 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An application server unloads an application by forgetting its class loader. Nothing that lives longer may hold it. */
+@Tag("slow")
 class RedeployTest {
     @TempDir
     private Path folder;

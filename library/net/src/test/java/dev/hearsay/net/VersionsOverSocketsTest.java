@@ -25,9 +25,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who can do what, and who can be in one cluster at all. */
+@Tag("slow")
 class VersionsOverSocketsTest {
     private static final int CHECKSUM = 12;
     private static final int COMPOUND = 7;

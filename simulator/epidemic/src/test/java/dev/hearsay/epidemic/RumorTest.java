@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Test;
  * that one rumor misses depend on each other; 1.5 times the deviation of independent ones is more than was ever seen. The
  * tolerance is four of these, and 5 % as the paper has two digits.
  */
+@Tag("slow")
 class RumorTest {
     private static final int MEMBERS = 1_000;
     private static final int RUNS = 400;

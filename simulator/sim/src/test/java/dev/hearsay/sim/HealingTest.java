@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How soon members list each other again after a split, and what that costs while they cannot. */
+@Tag("slow")
 class HealingTest {
     @ParameterizedTest(name = "{1} of {0} cut off for {2} s")
     @CsvSource({"2, 1, 12", "5, 2, 12", "5, 1, 12", "5, 2, 30", "5, 1, 30", "20, 10, 30"})
@@ -59,7 +60,6 @@ class HealingTest {
         return times;
     }
 
-    @Tag("slow")
     @Test
     void aThousandMembersTogetherSendTheDeadAFewPacketsASecond() {
         Simulation sim = Simulation.of(1000).seed(1).warm().start();

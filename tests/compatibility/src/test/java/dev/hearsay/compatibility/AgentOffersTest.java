@@ -9,9 +9,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people call, ask and configure, in each release, this build has, too. What is new needs no change here. */
+@Tag("slow")
 class AgentOffersTest {
     private static final String KEEP =
             " Scripts, files and dashboards of users depend on it, and docs/compatibility.md promises that it "

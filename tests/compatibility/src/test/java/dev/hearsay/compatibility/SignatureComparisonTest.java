@@ -9,12 +9,14 @@ import java.util.List;
 import java.util.Map;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Changes that break programs, and some that do not. */
+@Tag("slow")
 class SignatureComparisonTest {
     private static final PublicTypes OFFERED = PublicTypes.parse("[offered]\nshop.*\n");
     private static final PublicTypes READ = PublicTypes.parse("[read]\nshop.*\n");

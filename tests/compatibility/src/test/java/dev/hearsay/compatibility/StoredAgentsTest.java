@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Agents start with the files of earlier releases, unchanged. They listen on the loopback addresses that those files name. */
+@Tag("slow")
 class StoredAgentsTest {
     private static final Duration BOUND = Duration.ofSeconds(90);
 

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The seam between a node and its capabilities. ARCHITECTURE.md says how to add one. */
+@Tag("slow")
 class NodeRulesTest {
     private static final String MODULE = "library/node";
     private static final String NODE = "dev.hearsay.node";

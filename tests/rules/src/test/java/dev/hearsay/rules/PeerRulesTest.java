@@ -7,10 +7,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import dev.hearsay.repository.Repository;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A seed repeats a run of GossipSub peers, because the node and its virtual host get everything from the driver. */
+@Tag("slow")
 class PeerRulesTest {
     private static final Repository repository = Repository.here();
 

@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The house rules, applied to this repository. Each message says what to do and why; CONTRIBUTING.md lists them. */
+@Tag("slow")
 class TidyTest {
     /** What a program wrote or will read byte for byte. */
     private static final Pattern GOLDEN = Pattern.compile("/resources/|src/test/transcripts/");

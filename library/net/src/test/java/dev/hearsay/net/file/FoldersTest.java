@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A file whose name is not on the disk is gone after a power cut, whatever was synced of its content. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a folder cannot be synced there")
+@Tag("slow")
 class FoldersTest {
     @TempDir
     private Path directory;

@@ -14,8 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RandomDeploymentTest {
     private static List<Scenario> scenarios(int count, List<String> workloads) {
         return IntStream.range(0, count)
