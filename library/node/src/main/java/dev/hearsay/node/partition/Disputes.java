@@ -1,6 +1,6 @@
 package dev.hearsay.node.partition;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +17,7 @@ final class Disputes {
 
     private record Dispute(long since, long seen) {}
 
-    private final Map<String, Dispute> open = new HashMap<>();
+    private final Map<String, Dispute> open = new LinkedHashMap<>();
     private long comparedAt;
 
     Disputes(long now) {

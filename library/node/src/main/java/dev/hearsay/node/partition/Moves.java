@@ -2,7 +2,7 @@ package dev.hearsay.node.partition;
 
 import dev.hearsay.api.partition.PartitionMap;
 import dev.hearsay.node.partition.Inventory.Item;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +17,8 @@ final class Moves {
 
     private record Expected(String member, long until) {}
 
-    private final Map<Integer, Expected> expected = new HashMap<>();
-    private final Map<Integer, Long> givenAt = new HashMap<>();
+    private final Map<Integer, Expected> expected = new LinkedHashMap<>();
+    private final Map<Integer, Long> givenAt = new LinkedHashMap<>();
 
     /** Expects an offer of each partition that the member has gained from another. */
     void follow(String self, PartitionMap before, PartitionMap after, long now) {

@@ -5,7 +5,7 @@ import dev.hearsay.node.partition.HandoverOutbox.Question.Purpose;
 import dev.hearsay.node.partition.Inventory.Item;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -17,7 +17,7 @@ final class Questions {
 
     private record Key(Purpose purpose, String member) {}
 
-    private final Map<Key, Question> open = new HashMap<>();
+    private final Map<Key, Question> open = new LinkedHashMap<>();
     private final Deque<Question> waiting = new ArrayDeque<>();
     private long last;
 
