@@ -8,6 +8,7 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.service.Service;
 import dev.hearsay.core.state.StateConfig;
+import dev.hearsay.wire.WireConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -107,7 +108,7 @@ class SeedJoinTest {
                         AvailabilityChangeEvent.publish(
                                 context.getSourceApplicationContext(), ReadinessState.ACCEPTING_TRAFFIC);
                         assertEquals(expected, boot.getReadinessState());
-                        seed.close();
+                        seed.wire(wire -> WireConfig.PLAIN);
                         await().atMost(Duration.ofMinutes(1))
                                 .until(() -> boot.getReadinessState() == ReadinessState.ACCEPTING_TRAFFIC);
                     });

@@ -54,7 +54,7 @@ public interface Lifecycle {
     /** Returns why the member is not ready, for people; empty if it is ready. */
     String reason();
 
-    /** Returns whether the member is past its arrival without having caught up with a ready member. */
+    /** Returns whether the member has become ready without having caught up with a ready member. */
     boolean founded();
 
     /**

@@ -44,6 +44,7 @@ final class Search {
     private final NodeSharedState state;
     private final Joins joins;
     private final Survey survey;
+    private final RecentRefusals recentRefusals = new RecentRefusals();
     private final CatchUp fromReady;
     private final CatchUp fromFounders;
     private final Subscription waiting;
@@ -133,9 +134,8 @@ final class Search {
     }
 
     private void foundOrWait(List<SeedOutcome> seeds) {
-        List<SeedOutcome> refusals = seeds.stream()
-                .filter(seed -> seed.kind().refused() && lifecycle.heedsRefusals())
-                .toList();
+        List<SeedOutcome> refusals =
+                lifecycle.heedsRefusals() ? recentRefusals.update(seeds, loop.nanoTime()) : List.of();
         own = !refusals.isEmpty()
                 ? Kind.REFUSED
                 : isJoining() ? Kind.JOINING : lifecycle.isWaiting() ? Kind.WAITING : Kind.FOUNDING;

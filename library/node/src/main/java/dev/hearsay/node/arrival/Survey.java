@@ -139,7 +139,8 @@ final class Survey {
 
     private void record(String member, Kind kind) {
         pending.remove(member);
-        if (members().contains(member)) {
+        boolean stillRefused = kind == Kind.UNKNOWN && answers.get(member) == Kind.REFUSED;
+        if (members().contains(member) && !stillRefused) {
             answers.put(member, kind);
         }
         loop.command(onAnswer);

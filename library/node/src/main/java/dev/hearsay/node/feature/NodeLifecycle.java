@@ -48,6 +48,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private int holds;
     private boolean searched;
     private boolean joined;
+    private boolean arrived = true;
     private boolean heedsRefusals = true;
     private boolean hasWait;
     private boolean waiting;
@@ -93,7 +94,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
 
     @Override
     public synchronized boolean founded() {
-        return !joined && !phase.arriving();
+        return !joined && arrived;
     }
 
     @Override
@@ -199,6 +200,7 @@ public final class NodeLifecycle implements Lifecycle, Feature {
     private void enter(Phase next, String why, String subject) {
         reason = why;
         refused = subject;
+        arrived = next.departing() ? arrived : next == Phase.READY;
         if (next != phase) {
             phase = next;
             watchers.forEach(watcher -> watcher.offer(next));

@@ -82,6 +82,15 @@ class ArrivalTest {
     }
 
     @Test
+    void aMemberThatStopsWhileSearchingHasFoundedNothing() {
+        pool.wrongKey(1, true);
+        seeds(1, "n0");
+        pool.run(AT_ONCE).crash(1).crash(0);
+        assertFalse(life(1).founded());
+        assertTrue(life(0).founded());
+    }
+
+    @Test
     void aColdStartMergesAllStoresFirst() {
         for (int seed = 1; seed <= 10; seed++) {
             pool = SimulatedClusters.of(4).seed(seed).durable(node -> true).start();
@@ -127,6 +136,36 @@ class ArrivalTest {
         pool.wrongKey(2, true);
         seeds(1, "n2", "n0");
         awaitReady(1, AT_ONCE);
+    }
+
+    @Test
+    void aRefusalOutlastsARestartOfTheSeed() {
+        pool.wrongKey(1, true);
+        seeds(1, "n0");
+        pool.run(ofMinutes(5)).crash(0).run(ofMinutes(2)).restart(0);
+        pool.run(ofMinutes(5));
+        assertEquals(Phase.SEARCHING, life(1).phase());
+        pool.crash(0);
+        awaitReady(1, ofMinutes(4));
+    }
+
+    @Test
+    void aRefusalEndsWhenTheSeedLetsTheMemberIn() {
+        pool.wrongKey(0, true);
+        seeds(1, "n0");
+        pool.run(ofSeconds(10)).crash(0).wrongKey(0, false).run(ofSeconds(10)).restart(0);
+        seeds(0, "n1");
+        awaitReady(1, ofSeconds(15));
+    }
+
+    @Test
+    void aRefusalOutlastsAPauseOfTheRefusedMember() {
+        pool.wrongKey(1, true).wrongKey(2, true);
+        seeds(1, "n0");
+        seeds(2, "n1");
+        pool.run(ofSeconds(5)).pause(1).run(ofSeconds(3)).resume(1).run(BOUND);
+        assertEquals(Phase.SEARCHING, life(1).phase());
+        assertEquals(Phase.SEARCHING, life(2).phase());
     }
 
     @Test
