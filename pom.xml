@@ -94,6 +94,9 @@
     <excludedGroups>slow</excludedGroups>
     <hearsay.seeds>10</hearsay.seeds>
     <property.tries>100</property.tries>
+    <!-- For the tests that run once more with another Netty or transport. -->
+    <variants.skip>true</variants.skip>
+    <maven.test.skip>false</maven.test.skip>
     <second.jdk.skip>true</second.jdk.skip>
     <second.jdk.tests/>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
@@ -719,6 +722,7 @@
         <excludedGroups/>
         <hearsay.seeds>200</hearsay.seeds>
         <property.tries>1000</property.tries>
+        <variants.skip>${maven.test.skip}</variants.skip>
         <test.jit.optimizing>-XX:TieredStopAtLevel=4</test.jit.optimizing>
         <!-- With full inlining, compiling takes over a quarter of a simulation test's CPU time. Simulations use every core, so they
              run at a lower priority than the tests over real sockets beside them. -->

@@ -315,6 +315,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
+              <skip>${variants.skip}</skip>
               <includes>
                 <include>**/NettyVersionTest.java</include>
                 <include>**/PacketSocketTest.java</include>
@@ -375,6 +376,7 @@
                   <goal>test</goal>
                 </goals>
                 <configuration>
+                  <skip>${variants.skip}</skip>
                   <includes>
                     <include>**/TransportTest.java</include>
                     <include>**/PacketSocketTest.java</include>

@@ -7,9 +7,11 @@ import dev.hearsay.net.Await;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whom an agent joins that was told to, itself among them. */
+@Tag("slow")
 class JoiningTest {
     private static final String NET = "127.0.73.";
     private static final Duration BOUND = Duration.ofSeconds(30);

@@ -11,9 +11,11 @@ import dev.hearsay.core.Reach;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that is cut off from all others, or outlives them, knows it; nobody else believes such a thing. */
+@Tag("slow")
 class AloneTest {
     private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
     private static final Duration TWO_MINUTES = Duration.ofMinutes(2);

@@ -7,9 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.hearsay.core.Event;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an uplink carries: 1 Mbit/s are 125,000 bytes a second. */
+@Tag("slow")
 class BandwidthTest {
     private static final int FULL = 1_400;
     private static final Network MEGABIT = Network.fixed(Duration.ofMillis(1)).withBandwidth(125_000);

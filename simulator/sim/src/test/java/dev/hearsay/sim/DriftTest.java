@@ -11,8 +11,10 @@ import dev.hearsay.core.Prng;
 import dev.hearsay.sim.time.MachineClock;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class DriftTest {
     private static final long SECOND = 1_000_000_000L;
 

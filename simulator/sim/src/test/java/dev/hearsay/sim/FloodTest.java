@@ -15,9 +15,11 @@ import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Well-formed packets, far too many of them: what grows has a bound, and the members go on. */
+@Tag("slow")
 class FloodTest {
     private static final int SEEDS = 5;
     private static final Address ELSEWHERE = Address.ipv4(192, 0, 2, 7, 7946);

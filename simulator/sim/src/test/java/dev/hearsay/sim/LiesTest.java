@@ -19,12 +19,14 @@ import dev.hearsay.core.membership.MemberState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Well-formed lies about members, from somebody who can make packets that the cluster believes: anybody without
  * encryption, a holder of the key with it. While the lies go on, members flap; when they stop, everybody agrees again.
  */
+@Tag("slow")
 class LiesTest {
     private static final int SEEDS = 20;
     private static final Duration REPAIRED = Duration.ofMinutes(5);

@@ -10,10 +10,12 @@ import dev.hearsay.rules.samples.Sins;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag("slow")
 class BannedApisTest {
 
     static Stream<Class<?>> sins() {

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What becomes of a command whose output cannot be written, and of arguments that are no text. */
 @Timeout(60)
+@Tag("slow")
 class OutputTest {
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 

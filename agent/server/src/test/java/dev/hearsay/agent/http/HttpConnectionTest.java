@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** HTTP/1.1 itself, as bytes on a socket. */
+@Tag("slow")
 class HttpConnectionTest {
     private static final String HOST = "Host: localhost\r\n";
     private static final String LIVE = "GET /livez HTTP/1.1\r\n" + HOST;

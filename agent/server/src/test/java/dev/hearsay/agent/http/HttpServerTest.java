@@ -24,9 +24,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What each route answers, and what it says to a wrong request. */
+@Tag("slow")
 class HttpServerTest {
     private Site site;
 

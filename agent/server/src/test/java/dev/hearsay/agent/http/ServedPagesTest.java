@@ -16,9 +16,11 @@ import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files below {@code /ui/}: what they come with, and what is no file. */
+@Tag("slow")
 class ServedPagesTest {
     private Site site;
 

@@ -11,9 +11,11 @@ import dev.hearsay.sim.cluster.SimulatedClusters;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tasks that fail, come back and change, in virtual time. */
+@Tag("slow")
 class TaskLifeTest {
     private final SimulatedClusters sim =
             SimulatedClusters.of(3).durable().together().start();

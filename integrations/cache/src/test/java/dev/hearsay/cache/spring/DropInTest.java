@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.MimeType;
 
 /** What an application that comes from Boot's Caffeine caches relies on, with simulated nodes. */
+@Tag("slow")
 class DropInTest {
     private final SimulatedClusters sim =
             SimulatedClusters.of(2).seed(1).together().start();

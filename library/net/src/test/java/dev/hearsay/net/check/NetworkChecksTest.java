@@ -36,6 +36,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The test plays the server, byte by byte. tests/beside-grpc checks a real gRPC server. */
 @Timeout(60)
+@Tag("slow")
 class NetworkChecksTest {
     private static final Duration LONG = Duration.ofMinutes(5);
     private static final String OK = "HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nup";

@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.h2.mvstore.MVStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever is in the way of opening a file, it stays where it is, as it is, unless its own content is damaged. */
+@Tag("slow")
 class OpeningTest {
     private static final int ENTRIES = 500;
 

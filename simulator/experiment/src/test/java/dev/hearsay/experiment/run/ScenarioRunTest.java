@@ -12,9 +12,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a run does and measures. */
+@Tag("slow")
 class ScenarioRunTest {
     /** Something of everything. */
     private static final String STORY = """

@@ -8,11 +8,13 @@ import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The workload of leases and claims, under what operators and networks do. */
+@Tag("slow")
 class LeasesWorkloadTest {
     private static Optional<?> violation(int seed, String keys, String faults) {
         String text = """

@@ -7,10 +7,12 @@ import dev.hearsay.experiment.run.ScenarioRun;
 import dev.hearsay.experiment.scenario.Scenario;
 import dev.hearsay.experiment.scenario.ScenarioFile;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A finding is of use only if its seed repeats it. */
+@Tag("slow")
 class RepeatableTest {
     static Stream<String> workloads() {
         return Workloads.ALL.stream().map(WorkloadType::key);

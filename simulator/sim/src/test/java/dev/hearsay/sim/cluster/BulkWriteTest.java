@@ -21,11 +21,13 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Writes that come faster than packets can carry them. */
+@Tag("slow")
 class BulkWriteTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
     private static final int RATE = 2 << 20;

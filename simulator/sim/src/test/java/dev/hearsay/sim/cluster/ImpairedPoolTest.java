@@ -17,11 +17,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A pool without UDP, or without room, keeps services working and says what is wrong. */
+@Tag("slow")
 class ImpairedPoolTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

@@ -16,8 +16,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import net.jqwik.api.Tag;
 
 /** A member that leaves takes nothing with it. */
+@Tag("slow")
 class StateHandoffTest {
     private static final Duration MINUTE = Duration.ofMinutes(1);
 

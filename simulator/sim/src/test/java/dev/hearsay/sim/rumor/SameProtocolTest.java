@@ -14,9 +14,11 @@ import dev.hearsay.sim.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rumor against a user event in a {@link Simulation}, whose nodes are whole. */
+@Tag("slow")
 class SameProtocolTest {
     private static final int NODES = 200;
     private static final int SEEDS = 100;

@@ -28,10 +28,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
+@net.jqwik.api.Tag("slow")
 class SharedTableTest {
     private static Member member(int number, int incarnation, MemberState state, boolean leaving, long since) {
         Address address = Address.ipv4(10, 0, 0, number + 30 * incarnation, 7946);

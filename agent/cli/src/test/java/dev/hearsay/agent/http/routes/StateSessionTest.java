@@ -27,12 +27,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A session with three agents that share state, as it stands in {@code state-session.txt}: a request begins with the agent's name, its answer
  * follows indented. What only reads is asked again until it answers so. With {@code -Dtranscripts.rewrite=true} the file is written anew.
  */
+@Tag("slow")
 class StateSessionTest {
     private static final Path FILE = Path.of("src/test/resources/http/state-session.txt");
     private static final boolean REWRITE = Boolean.getBoolean("transcripts.rewrite");

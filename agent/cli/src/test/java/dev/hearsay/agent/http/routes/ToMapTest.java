@@ -20,9 +20,11 @@ import dev.hearsay.core.Bytes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A mapper without modules can write what {@code toMap()} returns. */
+@Tag("slow")
 class ToMapTest {
     private final ObjectMapper mapper = new ObjectMapper();
 

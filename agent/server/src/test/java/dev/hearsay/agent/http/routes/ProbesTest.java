@@ -31,9 +31,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What whoever probes an agent is told, at the address of everything and at that of probes, which tells nothing else. */
+@Tag("slow")
 class ProbesTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private Site site;

@@ -17,8 +17,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LargeBodyTest {
     @Test
     void aStreamedBodyMayExceedTheLimitAndItsAnswerKeepsOrderAndLength() throws Exception {

@@ -30,9 +30,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Streams: what they tell, how they resume, and what becomes of a client that does not read. */
+@Tag("slow")
 class EventStreamTest {
     private Site site;
 
