@@ -78,6 +78,11 @@ final class DataDeadlines {
 
     /** A process has started. It must get those of the writes that all other running processes have. */
     void started(Instance process, List<DataOperation> writes, long stateBytes) {
+        awaitState(process, writes, stateBytes, true);
+    }
+
+    /** If a fault was in the way, the time begins again. Only the first excuse of a process is counted. */
+    private void awaitState(Instance process, List<DataOperation> writes, long stateBytes, boolean first) {
         Duration begun = stage.now();
         List<Instance> peers = stage.instances().stream()
                 .filter(each -> each != process && each.startedAt().compareTo(begun) < 0)
@@ -86,13 +91,15 @@ final class DataDeadlines {
                 .filter(write -> peers.stream().allMatch(peer -> model.hasReached(peer, write)))
                 .toList();
         stage.after(periods(FETCHING_PERIODS).plus(linkTime(stateBytes)), () -> {
-            if (!owed.isEmpty()
-                    && !peers.isEmpty()
-                    && stage.owes(
-                            Promise.NEWCOMER_GETS_STATE,
-                            Conditions.ended(process, process).or(obstacle(process, peers, begun)))) {
+            if (owed.isEmpty() || peers.isEmpty()) {
+                return;
+            }
+            Excuse excuse = Conditions.ended(process, process).or(obstacle(process, peers, begun));
+            if ((first || excuse == Excuse.NONE) && stage.owes(Promise.NEWCOMER_GETS_STATE, excuse)) {
                 requireAtSome(
                         List.of(process), owed, process, "the state has not arrived in several times the link's time");
+            } else if (process.phase() == Instance.Phase.RUNNING) {
+                awaitState(process, writes, stateBytes, false);
             }
         });
     }
