@@ -44,7 +44,8 @@ public final class Cooldowns {
     /**
      * Starts a cooldown in place of any earlier one, and completes when a majority of the voters has it. A time below a
      * millisecond only ends the earlier one. Fails as {@link #isActive} or a write to {@link State} does. The job should
-     * then not run, so a new cooldown is taken back, as it is when the future is cancelled.
+     * then not run. Nothing is written unless a majority has answered first. A new cooldown is taken back if this member's
+     * store refuses it, or the future is cancelled by then. After a later failure it may have been applied.
      */
     public CompletableFuture<Void> start(String name, Duration time) {
         return store.start(requireNonNull(name, "name is null"), requireNonNull(time, "time is null"));

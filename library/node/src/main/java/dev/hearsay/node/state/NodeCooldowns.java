@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A node's cooldowns: entries of shared state, whose reads and writes wait for a {@link CooldownQuorum}. Both are the same
- * {@link CooldownExchange}. A write changes the local entry before it, and a read looks at the local entry after it.
+ * {@link CooldownExchange}. A read looks at the local entry after it. A write changes that entry between two of them.
  */
 public final class NodeCooldowns implements CooldownStore, Feature {
     /** How often a call asks again, and looks whether silent members have failed. A guess. */
@@ -70,30 +70,40 @@ public final class NodeCooldowns implements CooldownStore, Feature {
 
     @Override
     public CompletableFuture<Void> start(String name, Duration time) {
+        if (!state.config().enabled()) {
+            return CompletableFuture.failedFuture(new IllegalStateException("this node takes no part in shared state"));
+        }
+        CompletableFuture<Void> result = context.promises().makeForWrite();
+        // Reading first keeps a caller that is cut off from replacing a cooldown that it has not seen.
+        confirm(
+                id(name),
+                result,
+                "cannot record the cooldown of '" + name + "': ",
+                () -> writeAndConfirm(name, time, result));
+        return result;
+    }
+
+    private void writeAndConfirm(String name, Duration time, CompletableFuture<Void> result) {
         EntryId id = id(name);
         boolean isNew = state.value(id) == null;
         // On the loop. A write that the disk has refused is among them, as it still spreads.
         List<Entry> written = new ArrayList<>();
         CompletableFuture<Boolean> stored =
                 state.writer().write(() -> write(id, time), (entries, core, now) -> written.addAll(entries));
-        CompletableFuture<Void> result = context.promises().makeForWrite();
         var unused = Promises.outcome(stored).whenComplete((done, failure) -> {
+            if (isNew && (failure != null || result.isCancelled())) {
+                context.loop().command(() -> written.forEach(this::takeBack));
+            }
             if (failure == null) {
                 confirm(
                         id,
                         result,
-                        "cannot record the cooldown of '" + name + "': ",
+                        "the cooldown of '" + name + "' may have been applied, but ",
                         () -> context.promises().complete(result, null));
             } else {
                 context.promises().fail(result, failure);
             }
         });
-        var unusedUndo = Promises.outcome(result).whenComplete((done, failure) -> {
-            if (failure != null && isNew) {
-                context.loop().command(() -> written.forEach(this::takeBack));
-            }
-        });
-        return result;
     }
 
     private Write write(EntryId id, Duration time) {

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.hearsay.api.Codec;
 import dev.hearsay.api.State;
 import dev.hearsay.api.lease.Cooldowns;
 import dev.hearsay.api.lease.LeaseException;
@@ -74,14 +75,16 @@ class CooldownsTest {
     }
 
     @Test
-    void failedStartIsTakenBackAndSparesTheNextHoldersCooldown() {
+    void cutOffStartWritesNothingAndSparesTheNextHoldersCooldown() {
         start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));
         pool.isolate(3);
         var alone = at(3).start("alone", ofHours(1));
         var overtaken = at(3).start("mail", ofHours(1));
         pool.run(ofSeconds(1));
         await(at(0).start("mail", ofHours(1)));
-        for (var start : List.of(alone, overtaken)) {
+        pool.run(ofMillis(100));
+        var late = at(3).start("mail", ofHours(1));
+        for (var start : List.of(alone, overtaken, late)) {
             assertInstanceOf(
                     LeaseException.class,
                     assertThrows(CompletionException.class, () -> await(start)).getCause());
@@ -89,6 +92,26 @@ class CooldownsTest {
         pool.heal().run(ofSeconds(60));
         assertFalse(await(at(1).isActive("alone")));
         assertTrue(await(at(1).isActive("mail")));
+    }
+
+    @Test
+    void startThatLosesItsMajoritySaysThatItMayHaveBeenApplied() {
+        start(SimulatedClusters.of(4).seed(1).voters(0, 1, 2));
+        pool.cluster(3).state().map(Cooldowns.MAP, Codec.TEXT).watch((job, holder) -> pool.isolate(3));
+        String message = assertThrows(CompletionException.class, () -> await(at(3).start("mail", ofHours(1))))
+                .toString();
+        assertTrue(message.contains("may have been applied"), message);
+    }
+
+    @Test
+    void cooldownThatHasNotArrivedCanBeEnded() {
+        start(SimulatedClusters.of(4)
+                .seed(1)
+                .voters(0, 1, 2)
+                .state(StateConfig.DEFAULTS.with(config -> config.mode = StateConfig.Mode.PULL)));
+        await(at(0).start("mail", ofHours(1)));
+        await(at(3).start("mail", Duration.ZERO));
+        assertFalse(await(at(3).isActive("mail")));
     }
 
     @Test
