@@ -54,11 +54,10 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 /** Three instances of a chat, each with its own Tomcat and a client, and another application in the same pool. */
 @HearsayTest(
         value = StompTest.App.class,
-        instances = 1,
+        instances = 0,
         properties = {
             "hearsay.stomp.enabled=true",
             "hearsay.transport=tcp",
-            "spring.application.name=other",
             "spring.cloud.bus.enabled=false",
             "spring.main.lazy-initialization=true"
         })
@@ -77,8 +76,13 @@ class StompTest {
 
         @Bean
         static HearsayCustomizer quickVerdictsAndSmallBuffers() {
-            return builder ->
-                    builder.config(Config.local()).messages(MessageConfig.DEFAULTS.withMaxBufferedBytes(32 << 20));
+            // A member that reaches nobody, or lacks CPU, would doubt itself and put its verdicts off.
+            Config config = Config.local().toBuilder()
+                    .healthMax(1)
+                    .measuredHealth(false)
+                    .suspicionMaxMult(3)
+                    .build();
+            return builder -> builder.config(config).messages(MessageConfig.DEFAULTS.withMaxBufferedBytes(32 << 20));
         }
 
         @Override
@@ -129,23 +133,31 @@ class StompTest {
 
     @BeforeAll
     static void start(Applications applications) throws IOException {
+        startBehindCable(applications, "other");
         for (int i = 0; i < USERS.size(); i++) {
             instances.add(startChat(applications));
         }
     }
 
     private static ConfigurableApplicationContext startChat(Applications applications) throws IOException {
+        return startBehindCable(applications, "chat");
+    }
+
+    /** A member without a cable would carry refutations across the split. */
+    private static ConfigurableApplicationContext startBehindCable(Applications applications, String name)
+            throws IOException {
         Cable cable = new Cable();
         cables.add(cable);
         return applications.start(
-                "spring.application.name=chat",
+                "spring.application.name=" + name,
                 "hearsay.bind=" + cable.farEnd(),
                 "hearsay.advertise=" + cable.nearEnd());
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    static void stop(Applications applications) throws IOException {
         instances.parallelStream().forEach(ConfigurableApplicationContext::close);
+        applications.get(0).close();
         for (Cable cable : cables) {
             cable.close();
         }
