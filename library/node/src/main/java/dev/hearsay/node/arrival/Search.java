@@ -28,7 +28,7 @@ final class Search {
     /** After so long without progress, further members are asked for the state. A guess. */
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** After so long without progress, a fetch is given up. A guess that leaves room to resume it several times. */
+    /** After so long without progress, a fetch from other founders is given up. A guess that leaves room to resume it several times. */
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** The pause between surveys is a thirty-second of the search so far, within these bounds. */
@@ -130,7 +130,6 @@ final class Search {
                 fromReady.begin(member);
             }
         }
-        foundIfStalled();
     }
 
     private void foundOrWait(List<SeedOutcome> seeds) {

@@ -21,6 +21,8 @@ import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.NoHandlerException;
 import dev.hearsay.api.partition.Partitions;
 import dev.hearsay.api.service.Service;
+import dev.hearsay.core.Config;
+import dev.hearsay.sim.Network;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -136,6 +138,25 @@ class ArrivalTest {
         pool.wrongKey(2, true);
         seeds(1, "n2", "n0");
         awaitReady(1, AT_ONCE);
+    }
+
+    @Test
+    void aStalledFetchFromALiveMemberKeepsTheNewcomerUnready() {
+        Config slowVerdicts = Config.lan().toBuilder().suspicionMult(1000).build();
+        pool = SimulatedClusters.of(2)
+                .seed(1)
+                .config(slowVerdicts)
+                .network(Network.lan().withBandwidth(5_000))
+                .start();
+        IntStream.range(0, 2000).forEach(key -> write(0, "k" + key));
+        seeds(1, "n0");
+        pool.await(() -> life(1).phase() == Phase.FETCHING, BOUND);
+        // Each attempt breaks before its first chunk is complete.
+        for (int attempt = 0; attempt < 15; attempt++) {
+            pool.isolate(0).run(ofSeconds(40)).heal().run(ofSeconds(2));
+        }
+        assertEquals(Phase.FETCHING, life(1).phase(), () -> "it has " + map(1).size() + " keys");
+        assertEquals(2000, pool.await(keysWhenJoined(1), BOUND));
     }
 
     @Test
