@@ -26,7 +26,11 @@ export function connectionStrip(app, title) {
     const score =
       health === null ? "" : `, local health ${health.health_score} (${health.health_score > 0 ? visible(health.health_reason) : "healthy"})`;
     const phase = health?.phase && health.phase !== "ready" ? ` (${visible(health.phase.replace("_", " "))})` : "";
-    if (own !== "" && told !== own + phase + score) {
+    if (own === "") {
+      // The member list, and with it the name, comes only once the agent is ready.
+      told = "";
+      byId("own").textContent = phase && `this agent${phase}`;
+    } else if (told !== own + phase + score) {
       told = own + phase + score;
       byId("own").replaceChildren("seen from ", el("a", { href: memberHash(own) }, shown(own, 40)), phase + score);
     }
