@@ -106,9 +106,6 @@ class Pool:
         }
         environment = {**os.environ, **JAVA_ENVIRONMENT, **{name: value for name, value in variables.items() if value}}
         command = self.application_command(revision) if member.application else self.agent_command(revision)
-        if revision.secrets == self.secrets and any(other.is_serving() for other in self.members if other != member):
-            # On a busy machine, a seed can be silent for longer than the default wait.
-            command.append("--hearsay.join-timeout=2m" if member.application else "-join-wait=2m")
         self.history.record(
             "start",
             process=member.id,

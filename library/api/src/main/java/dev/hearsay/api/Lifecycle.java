@@ -63,7 +63,7 @@ public interface Lifecycle {
      */
     Subscription hold();
 
-    /** Lets the member found a pool even though a seed refuses it. It then lacks the state of that seed's pool. */
+    /** Lets the member found a pool even though a seed refuses it or is stalled. It then lacks the state of that seed's pool. */
     void ignoreRefusals();
 
     /** Calls the listener with the present phase and then with each change, in order, where listeners run. */

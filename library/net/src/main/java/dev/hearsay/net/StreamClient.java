@@ -300,6 +300,9 @@ final class StreamClient {
             if (ended) {
                 return;
             }
+            if (failure == StreamFailure.TIMEOUT && channel != null && channel.isActive()) {
+                joins.failsAs(join, Kind.STALLED);
+            }
             end();
             if (asked && request.holds() && failure != StreamFailure.MALFORMED) {
                 driver.onStreamBroken(stream);

@@ -6,11 +6,13 @@ import dev.hearsay.Hearsay;
 import dev.hearsay.TransportMode;
 import dev.hearsay.api.Cluster;
 import dev.hearsay.api.Lifecycle.Phase;
+import dev.hearsay.api.Seeds;
 import dev.hearsay.core.Config;
 import dev.hearsay.node.feature.NodeLifecycle;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +65,22 @@ class RefusedSeedsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"udp", "tcp", "tls"})
+    void aSeedThatAcceptsButDoesNotAnswerIsStalled(String own) throws IOException {
+        try (ServerSocket paused = Nodes.silent()) {
+            Config hasty = Config.lan().toBuilder()
+                    .streamTimeout(Duration.ofSeconds(2))
+                    .build();
+            Cluster node = start(builder("new").config(hasty), "new", own);
+            node.seeds(Seeds.of("127.0.0.1:" + paused.getLocalPort()));
+            NodeLifecycle life = node.feature(NodeLifecycle.class);
+            Await.until("it waits for the seed", () -> life.reason().contains("1 stalled"));
+            life.ignoreRefusals();
+            Await.until("it is ready", () -> life.phase() == Phase.READY);
+        }
+    }
+
     private static void assertRefused(Cluster node, Cluster seed, String refused) {
         String failures = node.join(Nodes.address(seed)).join().failures();
         assertEquals(refused, node.feature(NodeLifecycle.class).refused(), failures);
@@ -73,9 +91,12 @@ class RefusedSeedsTest {
         return Nodes.builder(name).config(Config.lan());
     }
 
-    /** Each member with TLS has its own CA. */
     private Cluster start(String name, String kind) throws IOException {
-        Hearsay.Builder builder = builder(name);
+        return start(builder(name), name, kind);
+    }
+
+    /** Each member with TLS has its own CA. */
+    private Cluster start(Hearsay.Builder builder, String name, String kind) throws IOException {
         return nodes.start(
                 switch (kind) {
                     case "keyA", "keyB" -> builder.encrypt(kind.repeat(8));

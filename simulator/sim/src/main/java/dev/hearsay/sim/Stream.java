@@ -376,7 +376,8 @@ final class Stream {
                 StreamFailure told = engine.tcp().enabled() && request instanceof StreamMessage.StreamPing
                         ? engine.tcp().peers(to).weigh(id, address, failure)
                         : failure;
-                to.core().onStreamFailed(id, told, failure.text(), localNow, to);
+                String detail = failure == StreamFailure.TIMEOUT && connected ? Timeline.UNANSWERED : failure.text();
+                to.core().onStreamFailed(id, told, detail, localNow, to);
             }
         }
 

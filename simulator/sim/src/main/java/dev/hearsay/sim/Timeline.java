@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe, like the simulation that it is given to ({@link SimulationBuilder#timeline}).
  */
 public final class Timeline {
+    /** The detail of {@code SeedFailed} for a join that has timed out although it had a connection. */
+    public static final String UNANSWERED = "connected, but no answer";
+
     /** The most actions at one instant. More are treated as an endless loop. */
     public static final int MAX_AT_ONCE = 1_000_000;
 

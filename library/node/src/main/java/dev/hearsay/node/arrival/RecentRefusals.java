@@ -23,7 +23,7 @@ final class RecentRefusals {
             Refusal earlier = byAddress.get(address);
             if (seed.kind().refused()) {
                 next.put(address, new Refusal(seed, now));
-            } else if (seed.kind() == SeedOutcome.Kind.ABSENT && earlier != null && now - earlier.at() < KEEP_NANOS) {
+            } else if (seed.kind().unanswered() && earlier != null && now - earlier.at() < KEEP_NANOS) {
                 next.putIfAbsent(address, earlier);
             }
         }

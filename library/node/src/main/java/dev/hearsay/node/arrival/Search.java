@@ -31,6 +31,9 @@ final class Search {
     /** After so long without progress, a fetch from other founders is given up. A guess that leaves room to resume it several times. */
     private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** How long a stalled seed can delay founding. It has a limit, because a program that is no member may have the port. */
+    private static final long STALLED_SEED_NANOS = TimeUnit.MINUTES.toNanos(2);
+
     /** The pause between surveys is a thirty-second of the search so far, within these bounds. */
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -163,26 +166,33 @@ final class Search {
     /** Single joins may follow each other without end, as through a snapshot's members, so a wait bounds them. */
     private boolean isJoining() {
         boolean waitIsOver = lifecycle.hasWait() && !lifecycle.isWaiting();
-        return lifecycle.isHeld() || (waitIsOver ? joins.inFirstRound() : joins.underWay());
+        return lifecycle.isHeld() || awaitsStalledSeed() || (waitIsOver ? joins.inFirstRound() : joins.underWay());
+    }
+
+    /** That seed may have the only copy of the state, and a rollout would stop it as soon as this member is ready. */
+    private boolean awaitsStalledSeed() {
+        return lifecycle.heedsRefusals() && joins.hasStalledSeed() && loop.nanoTime() - began < STALLED_SEED_NANOS;
     }
 
     /** A member that has reached none of its seeds, and has no wait of its own, shares the wait of those that found it. */
     private boolean awaitsOthers(List<SeedOutcome> seeds) {
-        boolean sharesWait =
-                !lifecycle.hasWait() && seeds.stream().allMatch(seed -> seed.kind() == SeedOutcome.Kind.ABSENT);
+        boolean sharesWait = !lifecycle.hasWait()
+                && seeds.stream().allMatch(seed -> seed.kind().unanswered());
         return (sharesWait && survey.has(Kind.WAITING))
                 || (loop.nanoTime() - joiningAt < PATIENCE_NANOS && (!survey.isComplete() || survey.has(Kind.JOINING)));
     }
 
-    /** Counts the seeds that are starting and absent, for a person. */
+    /** Counts the seeds that are starting, stalled and absent, for a person. */
     private String describe(List<SeedOutcome> seeds) {
         List<String> starting = survey.starting();
         List<SeedOutcome.Kind> kinds = seeds.stream()
                 .map(seed -> starting.contains(seed.result().address()) ? SeedOutcome.Kind.STARTING : seed.kind())
                 .toList();
+        int stalled = Collections.frequency(kinds, SeedOutcome.Kind.STALLED);
         return kinds.isEmpty()
                 ? ""
                 : " (seeds: " + Collections.frequency(kinds, SeedOutcome.Kind.STARTING) + " starting, "
+                        + (stalled > 0 ? stalled + " stalled, " : "")
                         + Collections.frequency(kinds, SeedOutcome.Kind.ABSENT) + " absent)";
     }
 

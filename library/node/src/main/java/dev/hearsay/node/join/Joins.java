@@ -152,6 +152,11 @@ public final class Joins {
                 .toList();
     }
 
+    /** On the loop: returns whether a seed that the search will ask again was stalled in its last round. */
+    public boolean hasStalledSeed() {
+        return search.outcomes().stream().anyMatch(seed -> seed.kind() == SeedOutcome.Kind.STALLED);
+    }
+
     /** Returns whether the search has yet to hear from all its seeds and sources. */
     public boolean inFirstRound() {
         return search.inFirstRound();

@@ -19,6 +19,8 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
         STARTING(""),
         /** Nothing shows that a member is there. A proxy without a backend also closes connections without an answer. */
         ABSENT(""),
+        /** It accepts connections but does not answer, as a paused or overloaded member does. */
+        STALLED(""),
         REFUSED_KEY("key"),
         REFUSED_CERTIFICATE("certificate"),
         REFUSED_TRANSPORT("transport"),
@@ -34,6 +36,11 @@ public record SeedOutcome(JoinResult.Seed result, Kind kind, boolean tried) {
         /** Returns whether a pool is there that does not admit this node. */
         public boolean refused() {
             return !subject.isEmpty();
+        }
+
+        /** Returns whether no member has answered there. */
+        public boolean unanswered() {
+            return this == ABSENT || this == STALLED;
         }
 
         /** Returns what was refused, as a noun; empty if nothing was. */

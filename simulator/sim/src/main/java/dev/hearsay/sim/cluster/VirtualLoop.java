@@ -9,10 +9,12 @@ import dev.hearsay.node.runtime.Figures;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.PendingJoins;
 import dev.hearsay.node.runtime.PublishedView;
+import dev.hearsay.node.runtime.SeedOutcome;
 import dev.hearsay.node.runtime.Traffic;
 import dev.hearsay.node.runtime.ViewPublisher;
 import dev.hearsay.node.runtime.WatchedTable;
 import dev.hearsay.sim.SimNode;
+import dev.hearsay.sim.Timeline;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.WireConfig;
 import java.util.concurrent.CompletableFuture;
@@ -54,6 +56,9 @@ final class VirtualLoop implements NodeLoop {
 
     /** Takes an event that the node emits during a turn. */
     void emitted(Event event) {
+        if (event instanceof Event.SeedFailed failed && failed.detail().equals(Timeline.UNANSWERED)) {
+            joins.failsAs(failed.join(), SeedOutcome.Kind.STALLED);
+        }
         if (!host.onState(event)) {
             publisher.add(event);
         }

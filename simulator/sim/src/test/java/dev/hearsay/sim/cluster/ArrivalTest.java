@@ -134,6 +134,34 @@ class ArrivalTest {
     }
 
     @Test
+    void aNewcomerWaitsForAPausedSeedWithTheOnlyCopy() {
+        write(0, "key");
+        pool.pause(0);
+        seeds(1, "n0");
+        pool.run(ofSeconds(100));
+        assertEquals(Phase.SEARCHING, life(1).phase());
+        assertTrue(life(1).reason().contains("1 stalled"), life(1)::reason);
+        pool.resume(0);
+        awaitReady(1, ofSeconds(5));
+        assertEquals(1, map(1).size());
+    }
+
+    @Test
+    void aSeedThatNeverAnswersDelaysFoundingByTwoMinutes() {
+        pool.pause(0);
+        seeds(1, "n0");
+        awaitReady(1, ofSeconds(140));
+        assertTrue(life(1).founded());
+    }
+
+    @Test
+    void aSeedWithoutPowerDelaysFoundingByOneTimeout() {
+        pool.powerOff(0);
+        seeds(1, "n0");
+        awaitReady(1, ofSeconds(11));
+    }
+
+    @Test
     void aStrayBesideAGoodSeedDelaysNobody() {
         pool.wrongKey(2, true);
         seeds(1, "n2", "n0");
