@@ -57,7 +57,7 @@ persistence:
   # Default: the cluster's default class.
   storageClass: ""
 
-# How long a pod keeps answering after TERM. Its grace period is 25 seconds longer.
+# How long a pod keeps answering after TERM. Its grace period is 40 seconds longer.
 drainSeconds: 5
 # A pod that finds no cluster is ready after join_wait, 15s. This pause gives slow DNS more time before a rollout continues.
 minReadySeconds: 10

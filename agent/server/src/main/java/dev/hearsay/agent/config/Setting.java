@@ -474,7 +474,7 @@ public enum Setting {
     QUERY_RESPONSE_SIZE_LIMIT(number("query_response_size_limit", "1024", 1, SerfConfig.MAX_USER_EVENT_BYTES)
             .key("Longest answer to a query in bytes; 1 to 9216.")),
     RECONNECT_INTERVAL(time("reconnect_interval", "")
-            .key("How often to try to reach a failed member again. Default: 30s.")
+            .key("How often to dial a failed member, in case pings do not reach it. Default: 30s.")
             .example("1m")),
     RECONNECT_TIMEOUT(time("reconnect_timeout", "")
             .key("How long to list a member that has failed. Default: 24h.")
