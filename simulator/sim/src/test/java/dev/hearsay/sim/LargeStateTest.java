@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -144,6 +145,49 @@ class LargeStateTest {
         sim.runUntil(() -> sim.node(1).core().state().entries().isEmpty(), Duration.ofSeconds(5));
 
         assertEquals(List.of(128, 128, 128, 128, 128, 128, 128, 104, 128, 128, 128, 128, 128, 128, 128, 104), batches);
+    }
+
+    @Test
+    void manyEntriesExpireAndGoWithoutBeingFetched() {
+        Simulation sim = pairWithExpiries(10_000, i -> 0);
+        sim.runUntil(
+                () -> sim.nodes().stream()
+                        .allMatch(node -> node.core().state().entries().isEmpty()),
+                MINUTE.multipliedBy(20));
+        assertEquals(0, link.copies);
+    }
+
+    @Test
+    void entriesThatKeepExpiringDoNotPreventRepair() {
+        Simulation sim = pairWithExpiries(24_000, i -> i / 1200 * 2000);
+        sim.runUntil(
+                () -> sim.node(0)
+                        .core()
+                        .state()
+                        .entries()
+                        .firstEntry()
+                        .getValue()
+                        .deleted(),
+                MINUTE.multipliedBy(5));
+        long stamp = HybridClock.at(sim.node(0).core().state().wallMillis(0));
+        give(sim, 0, 1, i -> version(-1, stamp, true));
+        sim.runUntil(() -> sim.node(1).core().state().entries().containsKey(id(-1)), Duration.ofSeconds(20));
+    }
+
+    /** Both have the same entries, which expire so many milliseconds after the first second. */
+    private Simulation pairWithExpiries(int count, IntUnaryOperator millis) {
+        Simulation sim =
+                pair(node -> Config.lan().toBuilder().reapFailedAfter(MINUTE).build());
+        long wall = sim.node(0).core().state().wallMillis(0);
+        for (int node = 0; node < 2; node++) {
+            give(
+                    sim,
+                    node,
+                    count,
+                    i -> Entry.of(
+                            id(i), HybridClock.at(wall), 1, wall + 1000 + millis.applyAsInt(i), Bytes.of("value")));
+        }
+        return sim;
     }
 
     private Simulation pair(IntFunction<Config> configs) {

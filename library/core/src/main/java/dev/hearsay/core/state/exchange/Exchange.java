@@ -128,7 +128,7 @@ public final class Exchange {
             fail();
         }
         // Every other exchange is with a random member, in case an awaited one cannot be reached.
-        if (yields || (lastNumber % 2 == 0 && beginAwaited(now, out))) {
+        if (yields || (lastNumber % 2 == 0 && beginAwaited(now, out)) || awaitsSweep(now)) {
             return;
         }
         List<Member> one = partners.pick(1);
@@ -148,8 +148,16 @@ public final class Exchange {
     /** Handles the sum that a member's ack carried. */
     public void onHint(Member from, long sum, long now, Outbox out) {
         if (pace.onHint(sum, now)) {
-            compareWith(from, now, out);
+            // The sums may differ because that member has begun a sweep, which is then due here too.
+            context.tombstones().onTick(now, out);
+            if (!awaitsSweep(now)) {
+                compareWith(from, now, out);
+            }
         }
+    }
+
+    private boolean awaitsSweep(long now) {
+        return awaited.isEmpty() && context.tombstones().isSweeping(now);
     }
 
     /**

@@ -48,6 +48,7 @@ public final class TombstoneCollector {
     private final StateTable table;
     private final Merging merging;
     private final PoolTime time;
+    private final Sweep sweep;
 
     /**
      * The age at which a tombstone is dropped from a crowded state, from one with many tombstones, and from any other.
@@ -77,6 +78,7 @@ public final class TombstoneCollector {
         this.table = context.table();
         this.merging = merging;
         this.time = time;
+        this.sweep = new Sweep(config);
         this.minAgeMillis = config.graceNanos() / NANOS_PER_MILLI + config.skewNanos() / NANOS_PER_MILLI;
         this.promisedMillis = minAgeMillis + absenceNanos / NANOS_PER_MILLI;
         this.maxAgeMillis = minAgeMillis + SPARE_ABSENCES * (absenceNanos / NANOS_PER_MILLI);
@@ -118,6 +120,11 @@ public final class TombstoneCollector {
         }
     }
 
+    /** Returns whether a routine comparison should wait for a {@link Sweep}. */
+    public boolean isSweeping(long now) {
+        return sweep.isUnderWay(behind, now);
+    }
+
     /** Returns how many tombstones were dated in the future at the last tick. They stay until that time has passed. */
     public int futureTombstones() {
         return future;
@@ -155,6 +162,7 @@ public final class TombstoneCollector {
         behind = target != 0 || !dropByAge(left, now, out);
         reportIfEarly(horizon, now, out);
         if (behind) {
+            sweep.onFullBatch(now);
             out.schedule(PAUSE_NANOS, NEXT_BATCH);
         }
     }
