@@ -6,11 +6,13 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hearsay.cache.ClusterCache;
 import dev.hearsay.cache.ClusterCaches;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Caches of members in one JVM over loopback: how fast an invalidation spreads, and what a hit costs. */
@@ -42,16 +44,12 @@ public final class CacheBench {
                 millis[i % SAMPLES] = evictionMillis(caches, i);
             }
             Arrays.sort(millis);
-            Cache<String, String> bare =
-                    Caffeine.newBuilder().maximumSize(10_000).build();
-            ClusterCache<String, String> ours = caches.get(0);
-            new Report("cache")
+            Report report = new Report("cache")
                     .line("members", size, "")
                     .line("evicted_at_all_median", millis[SAMPLES / 2], "ms")
-                    .line("evicted_at_all_worst", millis[SAMPLES - 1], "ms")
-                    .line("hit", hitNanos(key -> ours.get(key, same -> same)), "ns")
-                    .line("hit_caffeine", hitNanos(key -> bare.get(key, same -> same)), "ns")
-                    .print();
+                    .line("evicted_at_all_worst", millis[SAMPLES - 1], "ms");
+            addHits(report, caches.get(0));
+            report.print();
             instances.forEach(ClusterCaches::close);
         }
     }
@@ -73,17 +71,47 @@ public final class CacheBench {
         return Machine.seconds(start) * 1e3;
     }
 
-    /** Returns the best round on one thread. */
-    private static double hitNanos(Function<String, @Nullable String> read) {
+    /** Adds each cache's best round. The caches take turns, so that a slow moment of the machine meets them all. */
+    private static void addHits(Report report, ClusterCache<String, String> ours) throws InterruptedException {
+        Cache<String, String> bare = Caffeine.newBuilder().maximumSize(10_000).build();
+        Cache<String, String> expiring = Caffeine.newBuilder()
+                .maximumSize(10_000)
+                .expireAfterWrite(Duration.ofHours(1))
+                .build();
+        List<Function<String, @Nullable String>> reads = List.of(
+                key -> ours.get(key, same -> same),
+                key -> bare.get(key, same -> same),
+                key -> expiring.get(key, same -> same));
         String[] keys = IntStream.range(0, KEYS).mapToObj(i -> "key-" + i).toArray(String[]::new);
-        long best = Long.MAX_VALUE;
-        for (int round = 0; round < ROUNDS; round++) {
-            long start = System.nanoTime();
-            for (int i = 0; i < HITS; i++) {
-                requireNonNull(read.apply(keys[i % KEYS]));
+        for (int threads = 1; threads <= 2; threads++) {
+            double[] best = {Double.MAX_VALUE, Double.MAX_VALUE, Double.MAX_VALUE};
+            for (int round = 0; round < ROUNDS * best.length; round++) {
+                int which = round % best.length;
+                best[which] = Math.min(best[which], hitNanos(reads.get(which), keys, threads));
             }
-            best = Math.min(best, System.nanoTime() - start);
+            String name = threads == 1 ? "hit" : "hit_2_threads";
+            report.line(name, best[0], "ns")
+                    .line(name + "_caffeine", best[1], "ns")
+                    .line(name + "_caffeine_expiring", best[2], "ns")
+                    .line(name + "_to_expiring", best[0] / best[2], "");
         }
-        return (double) best / HITS;
+    }
+
+    /** Returns the time that a hit takes each of the threads. */
+    private static double hitNanos(Function<String, @Nullable String> read, String[] keys, int threads)
+            throws InterruptedException {
+        List<Thread> readers = Stream.generate(() -> new Thread(() -> {
+                    for (int i = 0; i < HITS; i++) {
+                        requireNonNull(read.apply(keys[i % KEYS]));
+                    }
+                }))
+                .limit(threads)
+                .toList();
+        long start = System.nanoTime();
+        readers.forEach(Thread::start);
+        for (Thread reader : readers) {
+            reader.join();
+        }
+        return (double) (System.nanoTime() - start) / HITS;
     }
 }

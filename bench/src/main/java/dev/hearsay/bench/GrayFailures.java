@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /**
  * Gray failures in the simulator: one member in a hundred, at least one, is neither dead nor well. Prints for each fault
@@ -72,7 +73,8 @@ public final class GrayFailures {
     /**
      * Runs the benchmark.
      *
-     * @param arguments number of nodes (30), seeds for each fault (5), {@code off} to switch damping off
+     * @param arguments number of nodes (30), seeds for each fault (5), {@code off} to switch damping off, and the names
+     *     of faults (all), such as {@code loses_80_percent_out}
      */
     public static void main(String[] arguments) {
         int nodes = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 30;
@@ -83,7 +85,11 @@ public final class GrayFailures {
                 + " s, seeds 1 to " + seeds + (off ? ", no damping" : ""));
         System.out.println(line("fault", "gone after", "worst", "never", "gone then", "returns", "healthy", "packets"));
         System.out.println(line("", "median s", "s", "", "of time", "/observer", "lost", "/node/s"));
-        for (Fault fault : Fault.values()) {
+        List<Fault> chosen = Stream.of(arguments)
+                .skip(off ? 3 : 2)
+                .map(name -> Fault.valueOf(name.toUpperCase(Locale.ROOT)))
+                .toList();
+        for (Fault fault : chosen.isEmpty() ? List.of(Fault.values()) : chosen) {
             Tally tally = new Tally();
             for (int seed = 1; seed <= seeds; seed++) {
                 run(fault, nodes, seed, config, tally);
