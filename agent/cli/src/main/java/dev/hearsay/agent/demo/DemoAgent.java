@@ -28,6 +28,9 @@ final class DemoAgent {
     /** The query that the demo's agents answer: for how long they have been running. */
     static final String UPTIME = "uptime";
 
+    /** The agents that vote on leases. Even the smallest demo has them. */
+    static final List<String> VOTERS = List.of("n1", "n2", "n3");
+
     private static final String EVENTS =
             "member-join,member-leave,member-failed,member-update,member-reap,member-suspect,member-refute,user,query:"
                     + UPTIME;
@@ -49,6 +52,11 @@ final class DemoAgent {
     private volatile long started;
     private @Nullable Process process;
     private @Nullable RpcClient connection;
+
+    /** Something that an agent can be asked. */
+    interface Question<T> {
+        T ask(DemoAgent agent) throws IOException, RpcException;
+    }
 
     /** Creates an agent that gossips on that port, and serves RPC and HTTP on the next two. */
     DemoAgent(String name, HostPort bind, Path log, DemoView view) {
@@ -81,6 +89,11 @@ final class DemoAgent {
         return process == null ? 0 : process.pid();
     }
 
+    /** Opens a connection of the caller's own. */
+    RpcClient connect() throws IOException, RpcException {
+        return RpcClient.connect(rpc, "");
+    }
+
     /** Starts the process; it joins through the seed unless that is empty. */
     void start(String seed) throws IOException {
         started = System.nanoTime();
@@ -95,6 +108,7 @@ final class DemoAgent {
         command.addAll(
                 List.of("agent", "-node=" + name, "-bind=" + bind, "-rpc-addr=" + rpcAddress(), "-http-addr=" + http));
         command.addAll(List.of("-stop-with-parent", "-log-level=debug", "-tag", "role=demo"));
+        command.add("-voters=" + String.join(",", VOTERS));
         if (!seed.isEmpty()) {
             command.add("-join=" + seed);
         }
@@ -115,7 +129,7 @@ final class DemoAgent {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
             try {
-                listen(RpcClient.connect(rpc, ""));
+                listen(connect());
                 return;
             } catch (IOException | RpcException e) {
                 if (process == null || !process.isAlive()) {
@@ -126,6 +140,32 @@ final class DemoAgent {
                 }
                 TimeUnit.MILLISECONDS.sleep(20);
             }
+        }
+    }
+
+    /** Asks until the agent gives the expected answer, and fails with its last one if the time runs out. */
+    <T> void awaitAnswer(String topic, Question<T> question, T expected, long millis)
+            throws InterruptedException, DemoFailure {
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        while (true) {
+            String last;
+            try {
+                T answer = question.ask(this);
+                if (expected.equals(answer)) {
+                    return;
+                }
+                last = "it answers '" + answer + "'";
+            } catch (RpcException e) {
+                // An agent refuses questions about the cluster until it has caught up.
+                last = "it refuses: " + e.getMessage();
+            } catch (IOException e) {
+                throw new DemoFailure(name + " does not answer at " + rpcAddress() + ": " + e.getMessage());
+            }
+            if (System.nanoTime() - deadline >= 0) {
+                throw new DemoFailure("waited " + millis / 1000 + " s for " + name + " to have '" + expected + "' for "
+                        + topic + ", but " + last);
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
         }
     }
 
@@ -140,7 +180,7 @@ final class DemoAgent {
 
     /** Makes the agent leave, and returns when it has. */
     void leave() throws IOException, RpcException {
-        try (RpcClient client = RpcClient.connect(rpc, "")) {
+        try (RpcClient client = connect()) {
             client.leave();
         }
         hangUp();
@@ -148,7 +188,7 @@ final class DemoAgent {
 
     /** Makes the agent fire a user event, and returns when it has accepted that. */
     void fire(String event, String payload) throws IOException, RpcException {
-        try (RpcClient client = RpcClient.connect(rpc, "")) {
+        try (RpcClient client = connect()) {
             client.event(event, payload.getBytes(StandardCharsets.UTF_8), false);
         }
     }
@@ -157,7 +197,7 @@ final class DemoAgent {
      * Makes the agent query all members, and returns when the query has ended. Passes on each answer with its sender.
      */
     void ask(String query, BiConsumer<String, String> onAnswer) throws IOException, RpcException {
-        try (RpcClient client = RpcClient.connect(rpc, "")) {
+        try (RpcClient client = connect()) {
             client.query(QueryRequest.named(query));
             for (RpcMap item = client.nextAnswer(); item != null; item = client.nextAnswer()) {
                 if (item.text("Type").equals("response")) {
@@ -192,7 +232,7 @@ final class DemoAgent {
         // Subscribe first. A change between the two calls is then reported twice instead of being missed.
         client.stream(EVENTS);
         Map<String, String> believed = new TreeMap<>();
-        try (RpcClient second = RpcClient.connect(rpc, "")) {
+        try (RpcClient second = connect()) {
             for (RpcMember member : second.members("", "", Map.of())) {
                 believed.put(member.name(), member.suspect() ? "suspect" : member.status());
             }

@@ -19,7 +19,7 @@ final class DemoPlaces {
      * Finds an address for each agent: 127.0.x.1, 127.0.x.2... on one port, with a random x. Where only 127.0.0.1
      * exists (macOS), that one on every third port from the base port on.
      */
-    static List<HostPort> find(int nodes, int port) throws Demo.DemoFailure {
+    static List<HostPort> find(int nodes, int port) throws DemoFailure {
         if (!free(new HostPort("127.0.0.2", 0))) {
             return onOneHost(nodes, port);
         }
@@ -33,18 +33,18 @@ final class DemoPlaces {
                 return places;
             }
         }
-        throw new Demo.DemoFailure("ports " + port + " to " + (port + 2)
+        throw new DemoFailure("ports " + port + " to " + (port + 2)
                 + " are in use on every loopback address tried: choose others with --base-port");
     }
 
-    private static List<HostPort> onOneHost(int nodes, int port) throws Demo.DemoFailure {
+    private static List<HostPort> onOneHost(int nodes, int port) throws DemoFailure {
         List<HostPort> places = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
             places.add(new HostPort("127.0.0.1", port + 3 * i));
         }
         for (HostPort place : places) {
             if (!free(place)) {
-                throw new Demo.DemoFailure(place + " is in use: choose another port with --base-port");
+                throw new DemoFailure(place + " is in use: choose another port with --base-port");
             }
         }
         return places;

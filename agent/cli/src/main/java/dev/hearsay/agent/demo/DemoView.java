@@ -1,8 +1,10 @@
 package dev.hearsay.agent.demo;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -14,7 +16,8 @@ final class DemoView {
     private final Map<String, Map<String, String>> beliefs = new TreeMap<>();
     private final List<Sighting> sightings = new ArrayList<>();
     private final List<Heard> heard = new ArrayList<>();
-    private Runnable onChange = () -> {};
+    private final Map<String, Grant> grants = new TreeMap<>();
+    private volatile Runnable onChange = () -> {};
 
     /**
      * An agent's report that its view of a member has changed.
@@ -34,38 +37,54 @@ final class DemoView {
      */
     record Heard(String observer, String event, long nanos) {}
 
+    /**
+     * An agent's report that it holds the lease.
+     *
+     * @param nanos when the demo heard of it
+     */
+    record Grant(String holder, long token, long nanos) {}
+
     /** Calls that after each change, on the thread that brought it. */
-    synchronized void onChange(Runnable action) {
+    void onChange(Runnable action) {
         onChange = action;
     }
 
     /** Adds an agent with its present view. */
-    synchronized void appear(String observer, Map<String, String> believed) {
-        beliefs.put(observer, new TreeMap<>(believed));
-        changed();
+    void appear(String observer, Map<String, String> believed) {
+        change(() -> beliefs.put(observer, new TreeMap<>(believed)));
     }
 
     /** Removes an agent and its view. */
-    synchronized void vanish(String observer) {
-        beliefs.remove(observer);
-        changed();
+    void vanish(String observer) {
+        change(() -> beliefs.remove(observer));
     }
 
     /** Records a change. Reports of a removed agent are ignored. */
-    synchronized void tell(Sighting sighting) {
-        Map<String, String> believed = beliefs.get(sighting.observer());
-        if (believed == null) {
-            return;
-        }
-        believed.put(sighting.member(), sighting.status());
-        sightings.add(sighting);
-        changed();
+    void tell(Sighting sighting) {
+        change(() -> {
+            Map<String, String> believed = beliefs.get(sighting.observer());
+            if (believed != null) {
+                believed.put(sighting.member(), sighting.status());
+                sightings.add(sighting);
+            }
+        });
     }
 
     /** Records that an agent has heard a user event. */
-    synchronized void tell(Heard event) {
-        heard.add(event);
-        changed();
+    void tell(Heard event) {
+        change(() -> heard.add(event));
+    }
+
+    /** Records that an agent has got the lease. */
+    void tell(Grant grant) {
+        change(() -> grants.put(grant.holder(), grant));
+    }
+
+    /** Returns the latest grant to any of those agents. */
+    synchronized Optional<Grant> grantTo(List<String> holders) {
+        return grants.values().stream()
+                .filter(grant -> holders.contains(grant.holder()))
+                .max(Comparator.comparingLong(Grant::nanos));
     }
 
     /** Returns the reports of a user event of that name, in order. */
@@ -101,8 +120,12 @@ final class DemoView {
         return true;
     }
 
-    private void changed() {
-        notifyAll();
+    private void change(Runnable change) {
+        synchronized (this) {
+            change.run();
+            notifyAll();
+        }
+        // Outside the lock: the screen reads this view while it holds its own.
         onChange.run();
     }
 }

@@ -1,19 +1,26 @@
 package dev.hearsay.agent.demo;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.hearsay.agent.AgentProcess;
+import dev.hearsay.agent.rpc.LeaseClient;
+import dev.hearsay.agent.rpc.RpcClient;
 import dev.hearsay.net.Await;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,22 +54,35 @@ class DemoTest {
                 "Starting 3 agents",
                 "Watch it at http://127.0.",
                 "All 3 see 3 alive.",
+                "All 3 list 3 instances of web.",
+                "n2 shares a value.",
+                "All 3 read dark-mode=on.",
                 "n2 tells everybody.",
                 "All 3 have heard the event.",
                 "n1 asks everybody.",
                 "All 3 have answered: the query is over.",
+                "n2 holds billing",
                 "kill -9",
                 "n2 dies without warning",
                 "noticed first",
                 "suspects n2",
                 "All 2 survivors see n2 failed",
+                "All 2 list 2 instances of web: that of n2 is unlisted.",
+                "The lease has moved: n1 holds billing",
                 "Starting n2 again",
                 "All 3 see 3 alive again.",
+                "n2 has dark-mode=on back from the others.",
+                "All 3 list 3 instances of web: n2 has registered again.",
                 "n3 says goodbye",
-                "All 2 others see n3 left.")) {
+                "All 2 others see n3 left.",
+                "All 2 list 2 instances of web.")) {
             from = story.indexOf(part, from);
             assertTrue(from >= 0, "no '" + part + "' in its place in:\n" + story);
         }
+        assertTrue(
+                Long.parseLong(find("n1 holds billing, with token (\\d+)", story))
+                        > Long.parseLong(find("n2 holds billing, with token (\\d+)", story)),
+                story);
         assertFalse(story.contains("opens in your browser"), story);
         for (String name : List.of("n1", "n2", "n3")) {
             assertEquals(1, count(name + " hears it", story), story);
@@ -88,6 +108,47 @@ class DemoTest {
         } finally {
             demo.destroyForcibly();
         }
+    }
+
+    @Test
+    void afterTheStoryTheAgentsStillHaveTheServiceTheValueAndTheLease() throws Exception {
+        Process demo = start("demo", "--no-open", "--nodes=3", "--base-port=17966");
+        try (BufferedReader out = demo.inputReader(StandardCharsets.UTF_8)) {
+            String story = readUntil(out, "Ctrl-C ends the demo");
+            // The writer is the agent that was killed.
+            URI writer = URI.create("rpc://" + find("map put -rpc-addr=(\\S+)", story));
+            try (RpcClient n2 = RpcClient.connect(new InetSocketAddress(writer.getHost(), writer.getPort()), "")) {
+                assertEquals(
+                        List.of("n1", "n2"),
+                        n2.services().instances("web").stream()
+                                .map(instance -> instance.text("Member"))
+                                .sorted()
+                                .toList());
+                assertEquals(
+                        "on",
+                        new String(
+                                n2.state()
+                                        .mapValue("flags", "dark-mode")
+                                        .values()
+                                        .get(0),
+                                StandardCharsets.UTF_8));
+                // This needs the vote of n2, so it shows a lease that is kept beyond the story's end.
+                Await.until("n1 holds the lease", BOUND, () -> leases(n2).contains("\"member\":\"n1\""));
+            }
+        } finally {
+            demo.destroy();
+            demo.waitFor();
+        }
+    }
+
+    private static String leases(RpcClient agent) {
+        return new String(assertDoesNotThrow(() -> new LeaseClient(agent).list()), StandardCharsets.UTF_8);
+    }
+
+    private static String find(String expression, String story) {
+        Matcher found = Pattern.compile(expression).matcher(story);
+        assertTrue(found.find(), story);
+        return found.group(1);
     }
 
     private static long count(String part, String story) {
