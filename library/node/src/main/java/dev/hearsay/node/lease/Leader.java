@@ -10,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a job whenever this member holds a lease. The lease is released only when the job has returned. On the loop. */
-final class Leader implements NodeLeases.Requester {
+final class Leader implements Requester {
     /** The pause after a job, which lets others have a turn and keeps a failing job from spinning. */
     private static final long REST = Time.SECOND;
 

@@ -12,28 +12,16 @@ import dev.hearsay.api.lease.LeaseStatus;
 import dev.hearsay.api.lease.Leases;
 import dev.hearsay.api.message.RequestType;
 import dev.hearsay.core.Event;
-import dev.hearsay.core.Prng;
-import dev.hearsay.core.membership.Member;
-import dev.hearsay.core.membership.MemberState;
-import dev.hearsay.core.membership.ProcessId;
-import dev.hearsay.node.arrival.NodeArrival;
 import dev.hearsay.node.callback.ListenerQueue;
 import dev.hearsay.node.feature.Checkup;
 import dev.hearsay.node.feature.FeatureContext;
 import dev.hearsay.node.feature.HandsOver;
 import dev.hearsay.node.link.Links;
-import dev.hearsay.node.runtime.ApiConversion;
-import dev.hearsay.node.runtime.ConditionKind;
-import dev.hearsay.node.runtime.Counters;
 import dev.hearsay.node.runtime.NodeLoop;
 import dev.hearsay.node.runtime.Voters;
 import dev.hearsay.node.text.Durations;
-import dev.hearsay.wire.Capability;
-import dev.hearsay.wire.Trailer;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,70 +34,27 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A node's leases and claims: runs the {@link LeaseProtocol} on the loop, and turns its outcomes into futures. */
+/**
+ * A node's leases and claims: checks the application's calls, passes them to the {@link LeaseDriver}, and answers with
+ * futures.
+ */
 @SuppressWarnings("FutureReturnValueIgnored") // The second future of a thenRun is of no use to anybody.
 public final class NodeLeases implements Leases, HandsOver {
-    private static final Logger log = LoggerFactory.getLogger(NodeLeases.class);
-
     /** The timeout of a request that has none. */
     private static final long FOREVER = Long.MAX_VALUE;
-
-    private enum Count {
-        LEASES_HELD,
-        LEASES_LOST,
-        CLAIMS_HELD,
-        CLAIMS_LOST
-    }
-
-    /** Hears the outcome of a request, on the loop. */
-    interface Requester {
-        void onGranted(Handle handle);
-
-        void onFailed(RuntimeException failure);
-
-        default void onTaken() {}
-
-        /** The handle has ended, and the application has not closed it. */
-        default void onLost() {}
-    }
-
-    private static final class Request {
-        final List<String> names;
-        final Requester requester;
-
-        @Nullable Handle handle;
-
-        long grantedAt;
-
-        Request(List<String> names, Requester requester) {
-            this.names = names;
-            this.requester = requester;
-        }
-    }
 
     private final FeatureContext context;
     private final NodeLoop loop;
     private final Voters voters;
     private final VoterChecks checks;
     private final ClaimTable table = new ClaimTable();
-    private final Counters<Count> counters = new Counters<>("hearsay.", Count.class);
     private final List<ListenerQueue<String>> listeners = new CopyOnWriteArrayList<>();
-    private final AtomicLong lastId = new AtomicLong();
+    private final LeaseDriver driver;
 
     // On the loop.
-    private final Output out = new Output();
-    private final Map<Long, Request> requests = new LinkedHashMap<>();
-    private final Map<Long, Consumer<LeaseStatus>> surveys = new HashMap<>();
     private final Set<Leader> leaders = new LinkedHashSet<>();
-    private @Nullable LeaseProtocol protocol;
-    private @Nullable LeaseLinks links;
     private boolean starting;
-    private @Nullable MajorityWatch majority;
-    private final Turns turns = new Turns();
 
     /** Starts nothing. Any thread. */
     public NodeLeases(FeatureContext context) {
@@ -117,6 +62,8 @@ public final class NodeLeases implements Leases, HandsOver {
         this.loop = context.loop();
         this.voters = context.setup().voters();
         this.checks = new VoterChecks(loop, voters);
+        this.driver = new LeaseDriver(
+                context, table, () -> listeners.forEach(listener -> listener.offer("a change of claims")));
     }
 
     // ---- what applications call
@@ -129,10 +76,10 @@ public final class NodeLeases implements Leases, HandsOver {
     private Subscription lead(String name, long term, Job job) {
         checkLease(name);
         Leader leader = new Leader(context, name, requireNonNull(job, "job is null"), requester -> {
-            long id = lastId.incrementAndGet();
-            requests.put(id, new Request(List.of(name), requester));
-            protocol().candidate.request(id, name, term, true, now(), out);
-            return () -> release(id);
+            long id = driver.newId();
+            driver.open(id, List.of(name), requester);
+            driver.askForLease(id, name, term, true);
+            return () -> driver.release(id);
         });
         loop.command(() -> {
             leaders.add(leader);
@@ -190,12 +137,7 @@ public final class NodeLeases implements Leases, HandsOver {
     private <T> CompletableFuture<T> lease(
             String name, long term, boolean waits, long timeout, Function<Optional<Handle>, T> outcome) {
         checkLease(name);
-        return request(
-                List.of(name),
-                waits,
-                timeout,
-                outcome,
-                id -> protocol().candidate.request(id, name, term, waits, now(), out));
+        return request(List.of(name), waits, timeout, outcome, id -> driver.askForLease(id, name, term, waits));
     }
 
     @Override
@@ -220,7 +162,7 @@ public final class NodeLeases implements Leases, HandsOver {
             throw new IllegalArgumentException("names is empty: must have at least one");
         }
         List<String> names = given.stream().distinct().sorted().toList();
-        return request(names, waits, timeout, outcome, id -> protocol().claimant.request(id, names, waits, now(), out));
+        return request(names, waits, timeout, outcome, id -> driver.askForClaim(id, names, waits));
     }
 
     private <T> CompletableFuture<T> request(
@@ -229,8 +171,8 @@ public final class NodeLeases implements Leases, HandsOver {
             long timeout,
             Function<Optional<Handle>, T> outcome,
             LongConsumer begin) {
-        long id = lastId.incrementAndGet();
-        CompletableFuture<T> result = context.promises().make(() -> loop.command(() -> release(id)));
+        long id = driver.newId();
+        CompletableFuture<T> result = context.promises().make(() -> loop.command(() -> driver.release(id)));
         Requester requester = new Requester() {
             @Override
             public void onGranted(Handle handle) {
@@ -256,33 +198,17 @@ public final class NodeLeases implements Leases, HandsOver {
         };
         loop.command(() -> {
             if (!result.isDone()) {
-                requests.put(id, new Request(names, requester));
-                beginAfter(waits ? turns.delay(names, loop.nanoTime()) : 0, id, () -> {
+                driver.open(id, names, requester);
+                driver.beginAfter(waits ? driver.nanosUntilTurn(names) : 0, id, () -> {
                     begin.accept(id);
                     if (timeout != FOREVER) {
-                        Runnable cancel = loop.schedule(() -> giveUp(id), timeout);
+                        Runnable cancel = loop.schedule(() -> driver.giveUp(id), timeout);
                         result.whenComplete((value, failure) -> loop.command(cancel));
                     }
                 });
             }
         });
         return result;
-    }
-
-    private void beginAfter(long delay, long id, Runnable begin) {
-        if (delay > 0) {
-            loop.schedule(() -> beginAfter(0, id, begin), delay);
-        } else if (requests.containsKey(id) && !loop.stopped()) {
-            begin.run();
-        }
-    }
-
-    private void giveUp(long id) {
-        Request request = requests.get(id);
-        if (request != null && request.handle == null && !loop.stopped()) {
-            release(id);
-            request.requester.onTaken();
-        }
     }
 
     @Override
@@ -301,8 +227,8 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public Subscription onHolderChanged(String name, Consumer<Optional<Holder>> listener) {
         checkLease(name);
-        HolderWatch watch =
-                new HolderWatch(context, then -> beginSurvey(name, then), requireNonNull(listener, "listener is null"));
+        HolderWatch watch = new HolderWatch(
+                context, then -> driver.beginSurvey(name, then), requireNonNull(listener, "listener is null"));
         loop.command(watch::ask);
         return watch;
     }
@@ -337,14 +263,8 @@ public final class NodeLeases implements Leases, HandsOver {
 
     private <T> CompletableFuture<T> survey(String name, BiConsumer<LeaseStatus, CompletableFuture<T>> then) {
         CompletableFuture<T> result = context.promises().make();
-        loop.command(() -> beginSurvey(name, status -> then.accept(status, result)));
+        loop.command(() -> driver.beginSurvey(name, status -> then.accept(status, result)));
         return result;
-    }
-
-    private void beginSurvey(String name, Consumer<LeaseStatus> then) {
-        long id = lastId.incrementAndGet();
-        surveys.put(id, then);
-        protocol().surveys.begin(id, name, now(), out);
     }
 
     @Override
@@ -360,8 +280,7 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public CompletableFuture<Void> ready() {
         CompletableFuture<Void> result = context.promises().make();
-        loop.command(() ->
-                loop.schedule(() -> completeWhenJoined(result), protocol().voter.startingNanos(now())));
+        loop.command(() -> loop.schedule(() -> completeWhenJoined(result), driver.nanosUntilVoting()));
         return result;
     }
 
@@ -430,7 +349,7 @@ public final class NodeLeases implements Leases, HandsOver {
 
     /** On the loop: returns the receiver of this feature's frames. */
     public Links.Receiver receiver() {
-        return links();
+        return driver.links();
     }
 
     @Override
@@ -438,7 +357,7 @@ public final class NodeLeases implements Leases, HandsOver {
         // A voter's first term runs from the node's start, not from the first proposal.
         if (!starting) {
             starting = true;
-            loop.command(this::protocol);
+            loop.command(driver::start);
         }
     }
 
@@ -450,32 +369,7 @@ public final class NodeLeases implements Leases, HandsOver {
     @Override
     public void onEvents(List<Event> events) {
         checks.compareLists();
-        for (Event event : events) {
-            if (protocol != null && event instanceof Event.MemberEvent about) {
-                follow(protocol, about.member().name());
-                requireNonNull(majority).check();
-            }
-        }
-    }
-
-    private void follow(LeaseProtocol machines, String name) {
-        Member member = loop.member(name);
-        if (member == null) {
-            machines.claimant.onMember(name, false, now(), out);
-            machines.claimant.onReaped(name);
-            machines.guard.onVoters(name, 0, false, now(), out);
-            return;
-        }
-        Trailer trailer = Trailer.decode(member.meta());
-        boolean runs = member.claimed().live() && trailer.restartSeconds() == 0;
-        machines.claimant.onMember(name, runs && trailer.capabilities().contains(Capability.LEASES), now(), out);
-        // A member that has failed may run on beyond a split.
-        machines.guard.onVoters(
-                name,
-                member.claimed() == MemberState.LEFT ? 0 : voters.digestOf(member.meta()),
-                voters.needConsentOf(member.meta()),
-                now(),
-                out);
+        driver.onEvents(events);
     }
 
     @Override
@@ -485,178 +379,12 @@ public final class NodeLeases implements Leases, HandsOver {
 
     @Override
     public void addFigures(Map<String, Object> figures) {
-        counters.addTo(figures);
+        driver.addFigures(figures);
     }
 
     @Override
     public CompletableFuture<Void> stop() {
-        for (Request request : requests.values()) {
-            if (request.handle != null) {
-                request.handle.end();
-                request.requester.onLost();
-            }
-        }
+        driver.stop();
         return HandsOver.super.stop();
-    }
-
-    // ---- on the loop
-
-    private Time now() {
-        return Handle.now(loop);
-    }
-
-    private LeaseProtocol protocol() {
-        if (protocol == null) {
-            Time now = now();
-            long seed = Prng.mix(now.nanos())
-                    ^ Prng.mix(now.wallMicros() + context.name().hashCode());
-            LeaseProtocol made = new LeaseProtocol(context.name(), voters, table, out, seed, now);
-            protocol = made;
-            loop.snapshot().members().forEach(member -> follow(made, member.name()));
-            majority = new MajorityWatch(
-                    loop,
-                    () -> voters.lackMajority(loop) || !made.guard.dissenters().isEmpty(),
-                    then -> beginSurvey(Surveys.ANY_NAME, then));
-            majority.check();
-        }
-        return protocol;
-    }
-
-    private LeaseLinks links() {
-        if (links == null) {
-            links = new LeaseLinks(
-                    context.links(),
-                    context.name(),
-                    (from, message) -> protocol().onMessage(from, message, now(), out),
-                    member -> protocol().claimant.onLinkDown(member, now(), out));
-            context.links().listen(links);
-        }
-        return links;
-    }
-
-    private void release(long id) {
-        Request request = requests.remove(id);
-        if (request != null && request.handle != null) {
-            request.handle.end();
-            counters.add(request.handle instanceof Lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
-            turns.onReleased(request.names, request.grantedAt, loop.nanoTime());
-            if (request.handle instanceof Handle.OfLease lease && lease.endangered()) {
-                reportLoss(lease);
-            }
-        }
-        protocol().candidate.release(id, out);
-        protocol().claimant.release(id, now(), out);
-    }
-
-    private void reportLoss(Handle lease) {
-        loop.conditions()
-                .observe(
-                        ConditionKind.LEASE_LOST,
-                        "the " + lease + " was not renewed in time",
-                        "check the voters, the network and this process's pauses, and whether the job has finished");
-    }
-
-    /** The protocol's view of the node. */
-    private final class Output implements LeaseOutbox, Claimant.Roster {
-        @Override
-        public ProcessId process(String name) {
-            return ApiConversion.process(loop.member(name));
-        }
-
-        @Override
-        public boolean joining() {
-            return context.feature(NodeArrival.class).isApart();
-        }
-
-        @Override
-        public void send(String member, LeaseMessage message) {
-            links().send(member, message);
-        }
-
-        @Override
-        public void reconnect(String member) {
-            links().reconnect(member);
-        }
-
-        @Override
-        public void stalled() {
-            loop.command(requireNonNull(majority)::onStalled);
-        }
-
-        @Override
-        public void schedule(Timer timer) {
-            Runnable fire = () -> {
-                if (!loop.stopped()) {
-                    protocol().onTimer(timer, now(), this);
-                }
-            };
-            loop.schedule(fire, Math.max(0, timer.at() - loop.nanoTime()));
-        }
-
-        @Override
-        public void leased(long id, long token, Time until) {
-            Request request = requests.get(id);
-            if (request != null && request.handle == null) {
-                counters.add(Count.LEASES_HELD, 1);
-                requireNonNull(majority).onGranted();
-                grant(request, new Handle.OfLease(context, request.names.get(0), token, until, () -> release(id)));
-            } else if (request != null && request.handle instanceof Handle.OfLease lease && !lease.renew(until)) {
-                lost(id);
-                loop.schedule(() -> release(id), Math.max(0, until.nanos() - loop.nanoTime()));
-            }
-        }
-
-        @Override
-        public void claimed(long id, long token, int agreed) {
-            Request request = requireNonNull(requests.get(id));
-            counters.add(Count.CLAIMS_HELD, 1);
-            grant(request, new Handle.OfClaim(context, request.names, token, agreed, () -> release(id)));
-        }
-
-        private void grant(Request request, Handle handle) {
-            request.handle = handle;
-            request.grantedAt = loop.nanoTime();
-            request.requester.onGranted(handle);
-        }
-
-        @Override
-        public void taken(long id) {
-            requireNonNull(requests.remove(id)).requester.onTaken();
-        }
-
-        @Override
-        public void failed(long id, String reason) {
-            Request request = requests.remove(id);
-            if (request != null) {
-                request.requester.onFailed(new LeaseException("cannot get '" + request.names.get(0) + "': " + reason));
-            }
-        }
-
-        @Override
-        public void lost(long id) {
-            Request request = requests.remove(id);
-            if (request != null && request.handle != null) {
-                boolean lease = request.handle instanceof Lease;
-                counters.add(lease ? Count.LEASES_HELD : Count.CLAIMS_HELD, -1);
-                counters.add(lease ? Count.LEASES_LOST : Count.CLAIMS_LOST, 1);
-                if (lease) {
-                    reportLoss(request.handle);
-                } else {
-                    log.debug("{}: has lost the {}", context.name(), request.handle);
-                }
-                request.handle.end();
-                request.requester.onLost();
-            }
-        }
-
-        @Override
-        public void surveyed(long id, LeaseStatus status) {
-            requireNonNull(surveys.remove(id)).accept(status);
-        }
-
-        @Override
-        public void claimsChanged() {
-            listeners.forEach(listener -> listener.offer("a change of claims"));
-        }
     }
 }

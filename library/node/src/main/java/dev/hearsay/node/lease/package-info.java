@@ -1,6 +1,7 @@
 /**
  * Leases and claims. The protocol is a set of state machines without I/O: they take the time as an argument, and put
- * messages, timers and outcomes into a {@code LeaseOutbox}. {@code NodeLeases} runs them on the node's loop.
+ * messages, timers and outcomes into a {@code LeaseOutbox}. {@code LeaseDriver} runs them on the node's loop, and
+ * {@code NodeLeases} is what applications call.
  *
  * <pre>
  * leases   Candidate  -- Propose, Renew, Release --&gt;  Voter      at each named voter
