@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Instances hand partitions over, and send requests to keys. {@link PartitionsRun} has the checks. */
+/** Instances hand partitions over, and send requests to keys. {@link PartitionsRun} is the application. */
 public final class PartitionsWorkload implements WorkloadType {
     /**
      * The keys of a scenario file.

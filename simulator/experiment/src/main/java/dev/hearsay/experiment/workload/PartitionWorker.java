@@ -1,0 +1,44 @@
+package dev.hearsay.experiment.workload;
+
+import dev.hearsay.api.partition.Partitions;
+import dev.hearsay.experiment.workload.PartitionStates.Beginning;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** One process of {@link PartitionsRun}, with what the checks have seen of it. */
+final class PartitionWorker {
+    final Instance instance;
+    final BitSet held = new BitSet();
+    final Map<Integer, Set<Beginning>> contents = new TreeMap<>();
+    final Map<Integer, Duration> heldSince = new TreeMap<>();
+    final Partitions partitions;
+
+    @Nullable Duration stoppingAt;
+
+    @Nullable Duration endedAt;
+
+    Duration mapAgreedAt;
+    Duration mapChangedAt;
+    long mapVersion;
+    List<String> listed = List.of();
+    Duration listChangedAt;
+
+    /** The function builds the partitions, whose callbacks need this worker. */
+    PartitionWorker(Instance instance, Duration now, Function<PartitionWorker, Partitions> build) {
+        this.instance = instance;
+        this.mapAgreedAt = now;
+        this.mapChangedAt = now;
+        this.listChangedAt = now;
+        this.partitions = build.apply(this);
+    }
+
+    static List<String> names(List<PartitionWorker> some) {
+        return some.stream().map(each -> each.instance.name()).toList();
+    }
+}
