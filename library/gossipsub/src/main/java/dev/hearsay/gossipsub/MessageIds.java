@@ -1,6 +1,5 @@
 package dev.hearsay.gossipsub;
 
-import dev.hearsay.gossipsub.node.AuthorIds;
 import dev.hearsay.gossipsub.router.IdFormat;
 import dev.hearsay.wire.Sha256;
 
@@ -19,14 +18,19 @@ public interface MessageIds {
      * signed topics, and work with each other and with the default. Each sets what {@link PeerMessage#id()} returns,
      * and which ids a neighbor is taken to have until it announces a message.
      */
-    MessageIds GO = new AuthorIds(IdFormat.GO);
+    MessageIds GO = byAuthor(IdFormat.GO);
 
     /** The default of js-libp2p: the author's public key, then the sequence number. RSA and ECDSA authors get Go's. */
-    MessageIds JAVASCRIPT = new AuthorIds(IdFormat.JAVASCRIPT);
+    MessageIds JAVASCRIPT = byAuthor(IdFormat.JAVASCRIPT);
 
     /** The default of rust-libp2p: the author's id in base58, then the sequence number in decimal. */
-    MessageIds RUST = new AuthorIds(IdFormat.RUST);
+    MessageIds RUST = byAuthor(IdFormat.RUST);
 
     /** Returns the id of the message, whose {@link PeerMessage#id()} is not known yet. */
     MessageId of(PeerMessage message);
+
+    private static MessageIds byAuthor(IdFormat format) {
+        return message ->
+                format.id(message.author().orElseThrow(), message.sequence().orElseThrow());
+    }
 }

@@ -9,6 +9,7 @@ import dev.hearsay.wire.msgpack.Fields;
 import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.RawWriter;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,11 +57,11 @@ public final class ConflictMessages {
 
     private static int size(Holder holder, SortedMap<String, String> tags) {
         Versions versions = holder.versions();
-        int size = 2 + Field.ADDR.size() + MemberlistSizes.ip(holder.address());
+        int size = 2 + Field.ADDR.size() + ValueSizes.ip(holder.address());
         size += size(Field.DELEGATE_CUR, versions.delegate());
         size += size(Field.DELEGATE_MAX, versions.delegateMax());
         size += size(Field.DELEGATE_MIN, versions.delegateMin());
-        size += Field.NAME.size() + MemberlistSizes.text(holder.name());
+        size += Field.NAME.size() + ValueSizes.text(holder.name());
         size += size(Field.PORT, holder.address().port());
         size += size(Field.PROTOCOL_CUR, versions.protocol());
         size += size(Field.PROTOCOL_MAX, versions.protocolMax());
@@ -70,7 +71,7 @@ public final class ConflictMessages {
     }
 
     private static int size(Field field, int value) {
-        return field.size() + MemberlistSizes.number(value);
+        return field.size() + ValueSizes.number(value);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
 import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -43,7 +44,7 @@ public final class KeyMessages {
     }
 
     private static Bytes request(byte[] key) {
-        RawBytes out = new RawBytes(2 + Field.KEY.size() + MemberlistSizes.raw(key.length));
+        RawBytes out = new RawBytes(2 + Field.KEY.size() + ValueSizes.raw(key.length));
         out.writer.octet(Kind.SERF_KEY_REQUEST);
         out.writer.map(1);
         out.writer.key(Field.KEY).bytes(key, key.length);
@@ -69,15 +70,15 @@ public final class KeyMessages {
     public static Bytes answer(Answer answer) {
         int size = 2
                 + Field.KEYS.size()
-                + MemberlistSizes.container(answer.keys().size())
+                + ValueSizes.container(answer.keys().size())
                 + Field.MESSAGE.size()
-                + MemberlistSizes.text(answer.message())
+                + ValueSizes.text(answer.message())
                 + Field.PRIMARY_KEY.size()
-                + MemberlistSizes.text(answer.primaryKey())
+                + ValueSizes.text(answer.primaryKey())
                 + Field.RESULT.size()
                 + 1;
         for (String key : answer.keys()) {
-            size += MemberlistSizes.text(key);
+            size += ValueSizes.text(key);
         }
         RawBytes out = new RawBytes(size);
         out.writer.octet(Kind.SERF_KEY_ANSWER);

@@ -1,5 +1,12 @@
 package dev.hearsay.wire;
 
+import static dev.hearsay.wire.msgpack.ValueSizes.bytes;
+import static dev.hearsay.wire.msgpack.ValueSizes.ip;
+import static dev.hearsay.wire.msgpack.ValueSizes.number;
+import static dev.hearsay.wire.msgpack.ValueSizes.raw;
+import static dev.hearsay.wire.msgpack.ValueSizes.sequence;
+import static dev.hearsay.wire.msgpack.ValueSizes.text;
+
 import dev.hearsay.core.Address;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
@@ -14,7 +21,6 @@ import dev.hearsay.wire.message.SerfPushPullCodec;
 import dev.hearsay.wire.message.SerfSizes;
 import dev.hearsay.wire.message.StateCodec;
 import dev.hearsay.wire.msgpack.Field;
-import dev.hearsay.wire.msgpack.Utf8;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -118,7 +124,7 @@ public final class MemberlistSizes implements Sizes {
 
     @Override
     public int packet(Message message) {
-        int checksum = PacketCodec.carriesNews(message) ? 0 : PacketCodec.CHECKSUM_HEADER;
+        int checksum = ChecksumHeader.isSentWith(message) ? 0 : ChecksumHeader.SIZE;
         return of(message) + packetOverhead() - checksum;
     }
 
@@ -245,42 +251,5 @@ public final class MemberlistSizes implements Sizes {
 
     private static int coordinate(@Nullable Coordinate coordinate) {
         return coordinate == null ? NIL : raw(CoordinateCodec.size(coordinate));
-    }
-
-    public static int sequence(int sequence) {
-        return number(Integer.toUnsignedLong(sequence));
-    }
-
-    public static int number(long value) {
-        if (value >>> 32 != 0) {
-            return 9;
-        }
-        if (value >>> 16 != 0) {
-            return 5;
-        }
-        return value < 0x80 ? 1 : value < 0x100 ? 2 : 3;
-    }
-
-    public static int ip(Address address) {
-        return 1 + address.ipLength();
-    }
-
-    public static int text(String text) {
-        return raw(Utf8.length(text));
-    }
-
-    public static int bytes(Bytes bytes) {
-        return raw(bytes.length());
-    }
-
-    /**
-     * Returns the size of a byte string of that length, header included. Nil and an empty string both take one byte.
-     */
-    public static int raw(int length) {
-        return length + (length < 32 ? 1 : length < 0x10000 ? 3 : 5);
-    }
-
-    public static int container(int count) {
-        return count < 16 ? 1 : count < 0x10000 ? 3 : 5;
     }
 }

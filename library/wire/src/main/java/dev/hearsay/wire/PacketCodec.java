@@ -28,7 +28,6 @@ import java.util.zip.CRC32;
  * <p>Not thread-safe: one codec per event loop. Every drop is counted once, in the counters handed to the constructor.
  */
 public final class PacketCodec {
-    static final int CHECKSUM_HEADER = 5;
     private static final int PIECE_BYTES = 4096;
 
     private final Sizes sizes = new MemberlistSizes();
@@ -86,13 +85,13 @@ public final class PacketCodec {
      *     {@link Limits#COMPOUND_DEPTH}, or has a part of more than 65,535 bytes
      */
     public byte[] encode(Message message) {
-        return encode(message, carriesNews(message));
+        return encode(message, ChecksumHeader.isSentWith(message));
     }
 
     /** Encodes a packet with or without a checksum. Receivers accept both. */
     public byte[] encode(Message message, boolean checksum) {
         config = configs.get();
-        int missing = checksum ? 0 : CHECKSUM_HEADER;
+        int missing = checksum ? 0 : ChecksumHeader.SIZE;
         byte[] packet = new byte[sizes.of(message) + config.packetOverhead() - missing];
         int length = wrap(message, checksum, packet, 0);
         return length == packet.length ? packet : Arrays.copyOf(packet, length);
@@ -106,7 +105,7 @@ public final class PacketCodec {
      */
     public int encode(Message message, byte[] target, int offset) {
         config = configs.get();
-        return wrap(message, carriesNews(message), target, offset);
+        return wrap(message, ChecksumHeader.isSentWith(message), target, offset);
     }
 
     /**
@@ -117,7 +116,7 @@ public final class PacketCodec {
         Keyring keyring = config.encrypting();
         int encrypted = LabelHeader.write(config, target, offset);
         int sealed = encrypted + (keyring == null ? 0 : Encryption.HEAD);
-        int content = sealed + (checksum ? CHECKSUM_HEADER : 0);
+        int content = sealed + (checksum ? ChecksumHeader.SIZE : 0);
         RawWriter out = new RawWriter(target, content);
         writeParts(message, out, 1);
         int end = out.position();
@@ -131,14 +130,6 @@ public final class PacketCodec {
             end = encryption.encrypt(keyring, target, encrypted, end, 0, config.labelBytes());
         }
         return end - offset;
-    }
-
-    /** Returns whether a packet with that message has a checksum. */
-    static boolean carriesNews(Message message) {
-        return !(message instanceof Message.Ping
-                || message instanceof Message.IndirectPing
-                || message instanceof Message.Ack
-                || message instanceof Message.Nack);
     }
 
     private static void writeParts(Message message, RawWriter out, int depth) {
@@ -171,7 +162,7 @@ public final class PacketCodec {
     private void seal(byte[] target, int from, int to) {
         RawWriter header = new RawWriter(target, from);
         header.octet(Kind.CHECKSUM);
-        header.u32At(from + 1, checksum(target, from + CHECKSUM_HEADER, to));
+        header.u32At(from + 1, checksum(target, from + ChecksumHeader.SIZE, to));
     }
 
     /**
@@ -241,7 +232,7 @@ public final class PacketCodec {
         if (kind(packet, from, to) != Kind.CHECKSUM) {
             return decompress(packet, from, to, 1);
         }
-        int content = from + CHECKSUM_HEADER;
+        int content = from + ChecksumHeader.SIZE;
         if (content > to) {
             throw new WireException(DropReason.TRUNCATED, "the packet ends inside its checksum");
         }

@@ -7,6 +7,7 @@ import dev.hearsay.wire.msgpack.Fields;
 import dev.hearsay.wire.msgpack.RawBytes;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.Utf8;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -50,9 +51,9 @@ public final class QueryFilters {
     public static List<Bytes> encode(List<String> names, Map<String, String> tags) {
         List<Bytes> filters = new ArrayList<>();
         if (!names.isEmpty()) {
-            long size = 1L + MemberlistSizes.container(names.size());
+            long size = 1L + ValueSizes.container(names.size());
             for (String name : names) {
-                size += MemberlistSizes.text(name);
+                size += ValueSizes.text(name);
             }
             RawBytes out = new RawBytes((int) size);
             out.writer.octet(NAMES);
@@ -64,9 +65,9 @@ public final class QueryFilters {
             pattern(tag.getValue());
             RawBytes out = new RawBytes(2
                     + Field.EXPRESSION.size()
-                    + MemberlistSizes.text(tag.getValue())
+                    + ValueSizes.text(tag.getValue())
                     + Field.TAG.size()
-                    + MemberlistSizes.text(tag.getKey()));
+                    + ValueSizes.text(tag.getKey()));
             out.writer.octet(TAG);
             out.writer.map(2);
             out.writer.key(Field.EXPRESSION).text(tag.getValue());

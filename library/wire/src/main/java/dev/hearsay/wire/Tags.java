@@ -3,6 +3,7 @@ package dev.hearsay.wire;
 import dev.hearsay.core.Bytes;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.RawWriter;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
@@ -101,9 +102,9 @@ public final class Tags {
 
     /** Returns the length of what {@link #write} writes. */
     static long size(SortedMap<String, String> tags) {
-        long size = MemberlistSizes.container(tags.size());
+        long size = ValueSizes.container(tags.size());
         for (Map.Entry<String, String> tag : tags.entrySet()) {
-            size += (long) MemberlistSizes.text(tag.getKey()) + MemberlistSizes.text(tag.getValue());
+            size += (long) ValueSizes.text(tag.getKey()) + ValueSizes.text(tag.getValue());
         }
         return size;
     }

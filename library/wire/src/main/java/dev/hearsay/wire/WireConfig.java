@@ -86,7 +86,7 @@ public final class WireConfig {
     /** Returns the most that label, encryption and checksum add to a packet. Compression never adds anything. */
     int packetOverhead() {
         int encryption = encrypting() == null ? 0 : Encryption.OVERHEAD;
-        return LabelHeader.size(this) + encryption + PacketCodec.CHECKSUM_HEADER;
+        return LabelHeader.size(this) + encryption + ChecksumHeader.SIZE;
     }
 
     /** Makes a {@link WireConfig}. Not thread-safe. */

@@ -41,7 +41,7 @@ public final class Envelope {
 
     /** The content behind its checksum. */
     public static byte[] sealed(byte[] content) {
-        byte[] bytes = behind(PacketCodec.CHECKSUM_HEADER, content);
+        byte[] bytes = behind(ChecksumHeader.SIZE, content);
         CRC32 crc = new CRC32();
         crc.update(content);
         bytes[0] = Kind.CHECKSUM;

@@ -58,10 +58,14 @@ final class Direction {
 
     private static final String FACADE = CORE + ".Node";
 
-    /** Methods that releases have offered, and that make a circle: see {@link #circlesInCore}. */
+    /** Methods that releases have offered, and that make a circle: see {@link #circles}. */
     private static final Map<String, Set<String>> PROMISED = Map.of(
-            CORE + ".membership.Member", Set.of(CORE + ".Message"),
-            CORE + ".Suspected", Set.of(FACADE, CORE + ".membership.Suspicions"));
+            CORE + ".membership.Member",
+            Set.of(CORE + ".Message"),
+            CORE + ".Suspected",
+            Set.of(FACADE, CORE + ".membership.Suspicions"),
+            "dev.hearsay.gossipsub.Peer",
+            Set.of("dev.hearsay.gossipsub.node.NodeBuilder"));
 
     private Direction() {}
 
@@ -160,10 +164,10 @@ final class Direction {
     }
 
     /**
-     * Checks that no two classes of the core in different packages need each other, in however many steps: so the vocabulary stands below the
+     * Checks that no two classes in different packages need each other, in however many steps: so the core's vocabulary stands below the
      * components, and {@code Node} above them, though both are in one package.
      */
-    static List<String> circlesInCore(Iterable<JavaClass> classes) {
+    static List<String> circles(Iterable<JavaClass> classes) {
         Map<String, Set<String>> uses = new TreeMap<>();
         for (JavaClass type : classes) {
             Set<String> used = uses.computeIfAbsent(file(type), any -> new TreeSet<>());

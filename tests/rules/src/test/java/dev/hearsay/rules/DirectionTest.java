@@ -100,7 +100,7 @@ class DirectionTest {
 
     @Test
     void classesThatNeedEachOtherAcrossPackagesAreToldSo() {
-        List<String> problems = Direction.circlesInCore(compile(
+        List<String> problems = Direction.circles(compile(
                 new Source("dev.hearsay.core.Word", "public class Word { dev.hearsay.core.state.Thing.Part p; }"),
                 new Source(
                         "dev.hearsay.core.state.Thing", "public class Thing { Other o; public static class Part {} }"),

@@ -43,7 +43,13 @@ class TidyTest {
 
     @Test
     void noClassesOfTheCoreInDifferentPackagesNeedEachOther() {
-        none(Direction.circlesInCore(classes("library/core")));
+        none(Direction.circles(classes("library/core")));
+    }
+
+    @Test
+    void noClassesOfTheWireOrOfGossipSubInDifferentPackagesNeedEachOther() {
+        none(Direction.circles(classes("library/wire")));
+        none(Direction.circles(classes("library/gossipsub")));
     }
 
     @Test

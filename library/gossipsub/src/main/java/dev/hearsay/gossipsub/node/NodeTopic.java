@@ -56,7 +56,7 @@ final class NodeTopic implements PeerTopic {
         this.topics = topics;
         name = rules.name;
         signed = rules.signed;
-        preset = rules.ids instanceof AuthorIds chosen ? chosen : null;
+        preset = AuthorIds.recognize(rules.ids);
         ids = preset == null ? rules.ids : null;
         perSecond = rules.perSecond;
         validation = new Validation(context, rules);
@@ -121,7 +121,7 @@ final class NodeTopic implements PeerTopic {
 
     /** Returns the id that the application sees, given the router's. */
     private MessageId shownId(Rpc.Message message, MessageId id) {
-        return preset == null ? id : preset.of(new NodeMessage(message, null, context.self));
+        return preset == null ? id : preset.ids().of(new NodeMessage(message, null, context.self));
     }
 
     /** Returns the router's id of a message; null if it has none. */

@@ -91,7 +91,7 @@ final class TopicRules implements PeerTopic.Builder {
 
     @Override
     public PeerTopic join() {
-        if (!signed && ids instanceof AuthorIds) {
+        if (!signed && AuthorIds.recognize(ids) != null) {
             throw new IllegalStateException(
                     "topic '" + name + "' is unsigned, so its ids cannot come from authors; use MessageIds.SHA_256");
         }

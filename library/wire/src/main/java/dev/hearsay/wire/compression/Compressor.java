@@ -1,9 +1,9 @@
 package dev.hearsay.wire.compression;
 
-import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.message.Kind;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.RawWriter;
+import dev.hearsay.wire.msgpack.ValueSizes;
 
 /**
  * Writes the compression layer, including its kind byte: the opposite of {@link Decompressor}. Reusable. Not
@@ -39,7 +39,7 @@ public final class Compressor {
     }
 
     private static int size(int compressed) {
-        return HEAD + MemberlistSizes.raw(compressed);
+        return HEAD + ValueSizes.raw(compressed);
     }
 
     private void write(int compressed, byte[] target, int from) {

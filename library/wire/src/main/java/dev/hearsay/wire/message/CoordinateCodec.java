@@ -2,12 +2,12 @@ package dev.hearsay.wire.message;
 
 import dev.hearsay.core.coordinate.Coordinate;
 import dev.hearsay.wire.DropReason;
-import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.WireException;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.RawWriter;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import org.jspecify.annotations.Nullable;
 
 /** The payload of Serf's ack: a version byte, then a network coordinate as a map of doubles, in seconds. */
@@ -32,7 +32,7 @@ public final class CoordinateCodec {
                 + Field.HEIGHT.size()
                 + 3 * REAL
                 + Field.VECTOR.size()
-                + MemberlistSizes.container(dimensions)
+                + ValueSizes.container(dimensions)
                 + dimensions * REAL;
     }
 

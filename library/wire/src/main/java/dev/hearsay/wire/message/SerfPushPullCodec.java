@@ -6,13 +6,13 @@ import dev.hearsay.core.StreamMessage.StatusTime;
 import dev.hearsay.wire.DropCounters;
 import dev.hearsay.wire.DropReason;
 import dev.hearsay.wire.Limits;
-import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.WireException;
 import dev.hearsay.wire.msgpack.Field;
 import dev.hearsay.wire.msgpack.Fields;
 import dev.hearsay.wire.msgpack.RawReader;
 import dev.hearsay.wire.msgpack.RawWriter;
 import dev.hearsay.wire.msgpack.Utf8;
+import dev.hearsay.wire.msgpack.ValueSizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -60,26 +60,26 @@ public final class SerfPushPullCodec {
      */
     public static long size(SerfState state, int eventPlaces) {
         long total = (long) HEAD
-                + MemberlistSizes.number(state.eventTime())
-                + MemberlistSizes.number(state.time())
-                + MemberlistSizes.number(state.queryTime());
+                + ValueSizes.number(state.eventTime())
+                + ValueSizes.number(state.time())
+                + ValueSizes.number(state.queryTime());
         List<List<Message.UserEvent>> times = byTime(state.events());
-        total += MemberlistSizes.container(eventPlaces == 0 ? times.size() : eventPlaces);
+        total += ValueSizes.container(eventPlaces == 0 ? times.size() : eventPlaces);
         total += eventPlaces == 0 ? 0 : eventPlaces - times.size();
         for (List<Message.UserEvent> events : times) {
-            total += EVENTS_OF_A_TIME + MemberlistSizes.number(events.get(0).time());
-            total += MemberlistSizes.container(events.size());
+            total += EVENTS_OF_A_TIME + ValueSizes.number(events.get(0).time());
+            total += ValueSizes.container(events.size());
             for (Message.UserEvent event : events) {
-                total += EVENT + MemberlistSizes.text(event.name()) + MemberlistSizes.bytes(event.payload());
+                total += EVENT + ValueSizes.text(event.name()) + ValueSizes.bytes(event.payload());
             }
         }
-        total += MemberlistSizes.container(state.left().size());
+        total += ValueSizes.container(state.left().size());
         for (String name : state.left()) {
-            total += MemberlistSizes.text(name);
+            total += ValueSizes.text(name);
         }
-        total += MemberlistSizes.container(state.statusTimes().size());
+        total += ValueSizes.container(state.statusTimes().size());
         for (StatusTime status : state.statusTimes()) {
-            total += MemberlistSizes.text(status.node()) + MemberlistSizes.number(status.time());
+            total += ValueSizes.text(status.node()) + ValueSizes.number(status.time());
         }
         return total;
     }

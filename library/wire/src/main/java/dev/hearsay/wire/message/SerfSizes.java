@@ -2,8 +2,8 @@ package dev.hearsay.wire.message;
 
 import dev.hearsay.core.Bytes;
 import dev.hearsay.core.Message;
-import dev.hearsay.wire.MemberlistSizes;
 import dev.hearsay.wire.msgpack.Field;
+import dev.hearsay.wire.msgpack.ValueSizes;
 
 /** Computes the sizes of the messages of {@link SerfCodec}, without memberlist's kind byte. */
 public final class SerfSizes {
@@ -61,39 +61,35 @@ public final class SerfSizes {
 
     public static int of(Message.Upper message) {
         if (message instanceof Message.LeaveIntent leave) {
-            return INTENT
-                    + MemberlistSizes.number(leave.time())
-                    + MemberlistSizes.text(leave.node())
-                    + Field.PRUNE.size()
-                    + BOOL;
+            return INTENT + ValueSizes.number(leave.time()) + ValueSizes.text(leave.node()) + Field.PRUNE.size() + BOOL;
         } else if (message instanceof Message.BoundLeaveIntent bound) {
             return of(bound.intent())
                     + Field.INCARNATION.size()
-                    + MemberlistSizes.number(bound.incarnation())
+                    + ValueSizes.number(bound.incarnation())
                     + (bound.forced() ? Field.FORCED.size() + BOOL : 0);
         } else if (message instanceof Message.JoinIntent join) {
-            return INTENT + MemberlistSizes.number(join.time()) + MemberlistSizes.text(join.node());
+            return INTENT + ValueSizes.number(join.time()) + ValueSizes.text(join.node());
         } else if (message instanceof Message.UserEvent event) {
             return EVENT
-                    + MemberlistSizes.number(event.time())
-                    + MemberlistSizes.text(event.name())
-                    + MemberlistSizes.bytes(event.payload());
+                    + ValueSizes.number(event.time())
+                    + ValueSizes.text(event.name())
+                    + ValueSizes.bytes(event.payload());
         } else if (message instanceof Message.Query query) {
             return query(query);
         } else if (message instanceof Message.QueryAnswer answer) {
             return ANSWER
-                    + MemberlistSizes.text(answer.from())
-                    + MemberlistSizes.sequence(answer.id())
-                    + MemberlistSizes.number(answer.time())
-                    + MemberlistSizes.bytes(answer.payload());
+                    + ValueSizes.text(answer.from())
+                    + ValueSizes.sequence(answer.id())
+                    + ValueSizes.number(answer.time())
+                    + ValueSizes.bytes(answer.payload());
         } else if (message instanceof Message.Relay relay) {
             return RELAY
-                    + MemberlistSizes.ip(relay.to())
-                    + MemberlistSizes.number(relay.to().port())
-                    + MemberlistSizes.text(relay.name())
+                    + ValueSizes.ip(relay.to())
+                    + ValueSizes.number(relay.to().port())
+                    + ValueSizes.text(relay.name())
                     + of(relay.message());
         } else if (message instanceof Message.Heartbeats heartbeats) {
-            return HEARTBEATS + MemberlistSizes.raw(heartbeats.beats().size() * Message.Beat.BYTES);
+            return HEARTBEATS + ValueSizes.raw(heartbeats.beats().size() * Message.Beat.BYTES);
         } else if (message instanceof Message.Extension frame) {
             return EXTENSION + frame.body().length();
         }
@@ -104,20 +100,20 @@ public final class SerfSizes {
     }
 
     private static int query(Message.Query query) {
-        int filters = MemberlistSizes.container(query.filters().size());
+        int filters = ValueSizes.container(query.filters().size());
         for (Bytes filter : query.filters()) {
-            filters += MemberlistSizes.bytes(filter);
+            filters += ValueSizes.bytes(filter);
         }
         return QUERY
                 + filters
-                + MemberlistSizes.ip(query.asker())
-                + MemberlistSizes.sequence(query.id())
-                + MemberlistSizes.number(query.time())
-                + MemberlistSizes.text(query.name())
-                + MemberlistSizes.bytes(query.payload())
-                + MemberlistSizes.number(query.asker().port())
-                + MemberlistSizes.number(query.relayFactor())
-                + MemberlistSizes.text(query.source())
-                + MemberlistSizes.number(query.timeoutNanos());
+                + ValueSizes.ip(query.asker())
+                + ValueSizes.sequence(query.id())
+                + ValueSizes.number(query.time())
+                + ValueSizes.text(query.name())
+                + ValueSizes.bytes(query.payload())
+                + ValueSizes.number(query.asker().port())
+                + ValueSizes.number(query.relayFactor())
+                + ValueSizes.text(query.source())
+                + ValueSizes.number(query.timeoutNanos());
     }
 }
