@@ -8,7 +8,7 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.time.Duration;
 
-/** Loads the classes for {@link ChildJvm}'s archive: those of the launcher's archive, and the HTTP server, which that leaves out. */
+/** Loads the classes for {@link ChildJvm}'s archive: those of the launcher's archive, and the HTTP API's JSON, which that leaves out. */
 final class ArchiveTraining {
     private static final String HOST = "127.91.254.1";
     private static final Duration BOUND = Duration.ofSeconds(60);

@@ -5,29 +5,23 @@ import dev.hearsay.agent.log.AgentLog;
 import dev.hearsay.agent.log.LogLevel;
 import dev.hearsay.agent.log.LogRing;
 import dev.hearsay.agent.rpc.RpcClient;
-import dev.hearsay.agent.rpc.RpcServer;
 import dev.hearsay.api.Cluster;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 
 /**
  * Loads the classes that agents and short commands use, and exits. {@code ./hearsay} has the JVM record its class
- * archive during this run. Two nodes on free loopback ports meet, and every short command asks one of them. Not for
- * people.
+ * archive during this run. An agent and another node meet on free loopback ports, and every short command asks the
+ * agent. Not for people.
  *
- * <p>The HTTP server is left out: every agent holds the whole archive in memory, whether it uses those classes or not.
+ * <p>Of HTTP, only a probe is included: every agent holds the whole archive in memory, whether it uses those classes or not.
  */
 @Command(name = "warm-up", hidden = true)
 final class WarmUpCommand implements Callable<Integer> {
-    /** Bound on the join: the start script waits for this command. */
-    private static final int SECONDS = 20;
-
     private final PrintStream out;
 
     WarmUpCommand(PrintStream out) {
@@ -36,22 +30,20 @@ final class WarmUpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        LogRing ring = new LogRing();
-        AgentLog.install(ring, LogLevel.INFO);
-        try (Cluster first = start("warm-up-1");
-                Cluster second = start("warm-up-2");
-                RpcServer rpc = RpcServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), first, ring, "", () -> {})) {
-            second.join("127.0.0.1:" + first.self().address().getPort())
-                    .get(SECONDS, TimeUnit.SECONDS)
-                    .orThrow();
-            String at = "-rpc-addr=127.0.0.1:" + rpc.address().getPort();
+        AgentLog.install(new LogRing(), LogLevel.INFO);
+        try (Cluster other =
+                Hearsay.builder().name("warm-up-2").bind(WarmUpAgent.HOST, 0).start()) {
+            String seed = WarmUpAgent.HOST + ":" + other.self().address().getPort();
+            WarmUpAgent agent = new WarmUpAgent();
+            agent.start(seed);
+            InetSocketAddress rpc = agent.address("RPC");
+            String at = "-rpc-addr=" + WarmUpAgent.HOST + ":" + rpc.getPort();
             PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
             Cli cli = new Cli(nowhere, nowhere);
             cli.run("members", at, "-detailed");
             cli.run("members", at, "-format=json");
             cli.run("info", at);
-            cli.run("join", at, "127.0.0.1:" + second.self().address().getPort());
+            cli.run("join", at, seed);
             cli.run("force-leave", at, "nobody");
             cli.run("leave", "-help");
             cli.run("event", at, "warm-up");
@@ -68,16 +60,16 @@ final class WarmUpCommand implements Callable<Integer> {
             cli.run("state", at, "list");
             cli.run("version");
             cli.run("agent", "-print-config");
-            try (RpcClient client = RpcClient.connect(rpc.address(), "")) {
+            try (RpcClient client = RpcClient.connect(rpc, "")) {
                 client.stream("*");
                 client.monitor("info");
             }
+            agent.probe();
+            try (RpcClient client = RpcClient.connect(rpc, "")) {
+                client.leave();
+            }
             out.println("warm");
+            return agent.awaitExit();
         }
-        return 0;
-    }
-
-    private static Cluster start(String name) {
-        return Hearsay.builder().name(name).bind("127.0.0.1", 0).start();
     }
 }
