@@ -24,7 +24,11 @@ find_java() {
     else
         _hs_java=$(command -v java) || fail "no java found. Install one, 17 or newer, or set JAVA_HOME"
     fi
-    _hs_java_home=$(readlink -f "$_hs_java" 2>/dev/null) || _hs_java_home=$_hs_java
+    _hs_java_home=$_hs_java
+    # Following links takes a process of its own.
+    if [ -L "$_hs_java" ] || [ ! -r "${_hs_java%/bin/java}/release" ]; then
+        _hs_java_home=$(readlink -f "$_hs_java" 2>/dev/null) || _hs_java_home=$_hs_java
+    fi
     _hs_java_home=${_hs_java_home%/bin/java}
     _hs_release=
     _hs_version=
@@ -132,6 +136,8 @@ launch() {
             # its module graph from the archive only with G1. A list of 10,000 members fits the young generation.
             _hs_collector=G1
             set -- -XX:TieredStopAtLevel=1 -XX:ArchiveRelocationMode=0 -XX:NewSize=64m "$@"
+            # From Java 18 on, reflection generates classes for its first call, and opening a socket makes such a call.
+            set -- -Djdk.reflect.useNativeAccessorOnly=true "$@"
             # The JVM answers QUIT with a thread dump, and standard output belongs to lock's command.
             [ "$_hs_command" = lock ] && set -- -XX:+DisplayVMOutputToStderr "$@"
             # A long list spends much of its time in page faults.

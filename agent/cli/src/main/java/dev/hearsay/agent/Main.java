@@ -18,6 +18,10 @@ public final class Main {
         // Unused features, whose classes would cost each process memory and time.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
         System.setProperty("picocli.converters.excludes", "java.sql.*,java.time.*");
-        System.exit(new Cli(StandardOutput.open(), System.err).run(args));
+        int code = new Cli(StandardOutput.open(), System.err).run(args);
+        // From Java 21 on, System.exit searches the jar for a logger. The last thread can simply return.
+        if (code != 0 || Thread.activeCount() > 1) {
+            System.exit(code);
+        }
     }
 }

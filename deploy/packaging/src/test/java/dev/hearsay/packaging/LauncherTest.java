@@ -85,6 +85,23 @@ class LauncherTest {
     }
 
     @Test
+    void aLinkedJavaIsKnownByItsOwnRelease() throws Exception {
+        Path real = java.resolve("bin/java");
+        java = dir.resolve("usr");
+        Files.createSymbolicLink(Files.createDirectories(java.resolve("bin")).resolve("java"), real);
+        release("another");
+        run("version");
+        assertEquals(List.of("17.0.1+1"), archives());
+    }
+
+    @Test
+    void aShortCommandReflectsWithoutGeneratingClassesAndAnAgentAsUsual() throws Exception {
+        String option = "-Djdk.reflect.useNativeAccessorOnly=true";
+        assertTrue(run("members").contains(option));
+        assertFalse(run("agent").contains(option));
+    }
+
+    @Test
     void whoeverCannotWriteThereGoesWithout() throws Exception {
         // Root may write to any folder, but not where a file stands in its place.
         Files.writeString(lib.resolve("archives"), "");

@@ -1,5 +1,7 @@
 package dev.hearsay.agent.lean;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,14 +118,16 @@ public final class PlainArguments {
 
     @SuppressWarnings("unchecked") // Flags are switches, texts or lists of texts; a test tries each.
     private void assign(Field field, String value) {
-        field.setAccessible(true);
         try {
+            // From Java 18 on, Field.set generates classes. A VarHandle does not.
+            VarHandle handle = MethodHandles.privateLookupIn(field.getDeclaringClass(), MethodHandles.lookup())
+                    .unreflectVarHandle(field);
             if (field.getType() == boolean.class) {
-                field.setBoolean(command, true);
+                handle.set(command, true);
             } else if (field.getType() == List.class) {
-                ((List<String>) field.get(command)).add(value);
+                ((List<String>) handle.get(command)).add(value);
             } else {
-                field.set(command, value);
+                handle.set(command, value);
             }
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot set " + field, e);
